@@ -192,6 +192,27 @@ class FoundingIT {
         assertThat(tokens).doesNotHaveDuplicates();
     }
 
+    /** Both have grown, so their members no longer come from the settings. */
+    @Test
+    void clustersThatGrewApartFindEachOtherThroughEqualPeers() throws Exception {
+        for (int id : List.of(1, 3)) {
+            start(id, peers(id));
+            awaitReady(id);
+            stopAll();
+        }
+        for (int[] pair : new int[][] {{1, 2}, {3, 4}}) {
+            start(pair[0], peers(pair));
+            start(pair[1], peers(pair));
+            awaitReady(pair[0], pair[1]);
+            stopAll();
+        }
+        for (int id = 1; id <= 4; id++) {
+            start(id, peers(1, 2, 3, 4));
+        }
+        await(() -> elections.values().stream()
+                .allMatch(node -> node.control().foreignNodes().size() == 2));
+    }
+
     @Test
     void votersThatHangAreNotDropped() throws Exception {
         for (int id = 1; id <= 3; id++) {

@@ -33,4 +33,9 @@ public record Decision(
         /** The settings of the cluster's nodes list it since a full stop. */
         INVITED
     }
+
+    Decision with(Plan other) {
+        return new Decision(
+                other, hasChangedMembers, isEditedAfterChange, awaitsVote, join, unfinished, toRemove, foreign);
+    }
 }

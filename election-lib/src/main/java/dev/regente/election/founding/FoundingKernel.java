@@ -86,6 +86,15 @@ public final class FoundingKernel implements Kernel<NodeReport> {
 
     /** Returns the peers in the settings and among the voters, with their addresses. */
     public Map<NodeId, String> listPeers() {
+        Map<NodeId, String> addresses = listMembers();
+        // A node that only the settings name may belong to another cluster (F6).
+        settings.voters().members().forEach(each -> addresses.putIfAbsent(each.id(), each.address()));
+        addresses.remove(settings.self());
+        return addresses;
+    }
+
+    /** Returns the peers that may belong to this node's cluster, with their addresses. */
+    private Map<NodeId, String> listMembers() {
         Map<NodeId, String> addresses = new TreeMap<>();
         stored.voters().members().forEach(each -> addresses.put(each.id(), each.address()));
         if (changed.isUnknown()) {
@@ -131,6 +140,11 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         if (!stored.equals(before) && !hasWriteFailed) {
             host.persist(STORE, stored.toValue());
         }
+        if (previous != null && !isSettled && decision.plan().leavesGroupOf(previous.plan())) {
+            // The connections are about to close. Without a hold, that could make this node a candidate among the
+            // previous voters, and its vote would then make the new plan final.
+            host.publish(previous.with(previous.plan().held(Hold.LOOKING)));
+        }
         if (!decision.equals(previous)) {
             host.publish(decision);
         }
@@ -146,7 +160,7 @@ public final class FoundingKernel implements Kernel<NodeReport> {
             voters.addAll(peers.listMet());
         }
         voters.addAll(stored.voters().ids());
-        peers.beginLook(listPeers().keySet(), voters);
+        peers.beginLook(listMembers().keySet(), voters);
         if (peers.isLooking()) {
             host.startTimer(LOOK_END, settings.lookNanos(), settings.lookNanos());
         }
@@ -258,9 +272,10 @@ public final class FoundingKernel implements Kernel<NodeReport> {
 
     /** Returns whether the peer belongs to another cluster, in a way that the rules R14 and R15 do not cover (F6). */
     private boolean isForeign(NodeReport peer) {
+        // R15 stops a sole voter only over a connection, which the changed members open only if they list it.
         boolean meetsChangedMembers = changed.isUnknown()
-                ? peer.hasChangedMembers() && stored.voters().members().size() == 1
-                : !peer.hasChangedMembers() && peer.voters().members().size() == 1;
+                ? peer.hasChangedMembers() && stored.voters().isOneOf(peer.voters())
+                : !peer.hasChangedMembers() && peer.voters().isOneOf(changed);
         if (!stored.isFormerMember()
                 || peer.stage() == Stage.NEW
                 || peers.isConnected(peer.node())

@@ -52,6 +52,11 @@ public record Plan(Voters voters, Lineage lineage, Basis basis, Hold hold, Set<N
         this(voters, lineage, basis, Hold.NONE, Set.of());
     }
 
+    /** Returns whether the node could vote under {@code previous}, and now has other voters or another lineage. */
+    boolean leavesGroupOf(Plan previous) {
+        return previous.hold == Hold.NONE && (!voters.equals(previous.voters) || lineage.differsFrom(previous.lineage));
+    }
+
     Plan held(Hold why, Set<NodeId> nodes) {
         return new Plan(voters, lineage, basis, why, nodes);
     }

@@ -56,6 +56,11 @@ public record Voters(List<Member> members) {
                 && others.ids().containsAll(ids());
     }
 
+    /** Returns whether this is a single voter, and {@code others} has it too. */
+    boolean isOneOf(Voters others) {
+        return members.size() == 1 && others.contains(members.get(0).id());
+    }
+
     /** Returns those of these voters that are among {@code ids}. */
     Voters retain(Collection<NodeId> ids) {
         return new Voters(

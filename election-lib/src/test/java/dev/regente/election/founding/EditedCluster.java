@@ -44,6 +44,7 @@ import java.util.TreeSet;
 final class EditedCluster {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1000 * MILLI;
+    private static final long WRITE = 3 * MILLI;
 
     private record Due(long nanos, long order, Runnable action) {}
 
@@ -72,6 +73,9 @@ final class EditedCluster {
             new PriorityQueue<>(Comparator.comparingLong(Due::nanos).thenComparingLong(Due::order));
     private final List<String> story = new ArrayList<>();
     private final Map<Lineage, Long> lastTokens = new HashMap<>();
+    /** The settings of the node that first planned each lineage. */
+    private final Map<Lineage, FoundingSettings> firstPlanners = new HashMap<>();
+
     private long now;
     private long order;
     private int clusters;
@@ -191,13 +195,14 @@ final class EditedCluster {
     }
 
     private void connectIfAccepted(Node one, Node other) {
+        if (one == other || one.links.contains(other)) {
+            return;
+        }
         boolean isChanged = one.election.configuration() != null || other.election.configuration() != null;
         List<NodeId> own = one.plan().voters().order();
         List<NodeId> theirs = other.plan().voters().order();
         boolean agree = isRing ? own.equals(theirs) : Set.copyOf(own).equals(Set.copyOf(theirs));
-        if (one == other
-                || one.links.contains(other)
-                || !one.settings.mayConnectWith(one.plan().voters())
+        if (!one.settings.mayConnectWith(one.plan().voters())
                 || !other.settings.mayConnectWith(other.plan().voters())
                 || !one.lists(other.id)
                 || !(isChanged || (agree && other.lists(one.id)))
@@ -218,6 +223,8 @@ final class EditedCluster {
         final FoundingKernel founding;
         final Disk disk;
         Decision decision;
+        /** Whether it has learned that it is among earlier voters, with which it never ran. */
+        boolean hasMissedAnEdit;
 
         private final Set<Node> links = new TreeSet<>(Comparator.comparing(each -> each.id));
         private final Part<ElectionMessage> electionPart;
@@ -226,6 +233,10 @@ final class EditedCluster {
         private List<Member> members;
         private Lineage lineage = Lineage.UNKNOWN;
         private Ask progress;
+        private NodeReport lastSent;
+        /** The last lineage that this node has taken over from a peer. */
+        private Lineage seenLineage;
+
         private long firstTerm;
         /** Since when this node has been a running member of a cluster; negative if it is none. */
         private long memberSince = -1;
@@ -256,9 +267,11 @@ final class EditedCluster {
             foundingPart = new Part<>(founding) {
                 @Override
                 public void send(NodeId to, NodeReport report) {
-                    after(
-                            random.nextLong(1, 30) * MILLI,
-                            () -> exchangeReports(to, NodeReport.decode(report.encode())));
+                    if (!report.equals(lastSent)) {
+                        check(NodeReport.decode(report.encode()).equals(report), "a report survives its encoding");
+                        lastSent = report;
+                    }
+                    after(random.nextLong(1, 30) * MILLI, () -> exchangeReports(to, report));
                 }
             };
         }
@@ -371,6 +384,11 @@ final class EditedCluster {
                         + next.plan().basis() + " " + next.plan().hold());
             }
             decision = next;
+            firstPlanners.putIfAbsent(plan().lineage(), settings);
+            if (plan().basis() == Plan.Basis.SEEN) {
+                seenLineage = plan().lineage();
+                hasMissedAnEdit |= plan().voters().contains(id) && !settings.hasVoters(plan().voters());
+            }
             reached.add(plan().hold().toString());
             if (!next.foreign().isEmpty()) {
                 reached.add("alarm");
@@ -378,7 +396,10 @@ final class EditedCluster {
             reached.add(plan().basis().toString());
             boolean hasOtherVoters = !roster().voters().equals(plan().voters().order()) && !next.hasChangedMembers();
             if (hasOtherVoters || lineage.differsFrom(greetedLineage())) {
+                long promised = election.termRecord().promisedTerm();
                 List.copyOf(links).forEach(this::disconnect);
+                events.add(() -> check(
+                        election.termRecord().promisedTerm() == promised, "a node casts no vote under a past plan"));
             }
             lineage = greetedLineage();
             if (hasOtherVoters) {
@@ -400,8 +421,10 @@ final class EditedCluster {
             }
             Node leader = election.leader() == null ? null : running.get(election.leader());
             if (leader != null && links.contains(leader) && leader.disk.data != 0) {
+                // The log is on the disk after a round trip and a write.
                 check(disk.data == 0 || disk.data == leader.disk.data, "the logs of two clusters never mix");
-                disk.data = leader.disk.data;
+                int data = leader.disk.data;
+                after(2 * MILLI + WRITE, () -> disk.data = running.get(id) == this ? data : disk.data);
             }
             after(0, this::refreshProgress);
         }
@@ -413,10 +436,12 @@ final class EditedCluster {
                     .filter(peer -> disk.data == 0 && peer.disk.data != 0)
                     .forEach(peer -> disk.data = peer.disk.data);
             boolean isNewGroup = !lastTokens.containsKey(plan().lineage());
+            // Only the node that has formed the group can have looked for others before.
+            FoundingSettings founder = plan().lineage().equals(seenLineage) ? firstPlanners.get(seenLineage) : settings;
             for (Node other : running.values()) {
                 boolean wasReachable = other.memberSince >= 0
                         && now - other.memberSince > 1500 * MILLI
-                        && settings.voters().contains(other.id)
+                        && founder.voters().contains(other.id)
                         && !links.contains(other)
                         && other.plan().lineage().differsFrom(plan().lineage());
                 check(!(isNewGroup && wasReachable && other.leads()), "no second group forms beside " + other.id);
@@ -485,7 +510,7 @@ final class EditedCluster {
             @Override
             public long persist(String store, Value record) {
                 long ticket = ++tickets;
-                after(3 * MILLI, () -> {
+                after(WRITE, () -> {
                     if (running.get(id) == Node.this) {
                         disk.stores.put(store, record);
                         deliver(new Event.Durable<>(ticket));

@@ -18,11 +18,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the founding rules and the election together, under random and under all short sequences of edits. */
 class FoundingSimulationTest {
     private static final boolean LONG = Boolean.getBoolean("regente.long");
+    private static final List<List<Integer>> STEPS = listSteps();
 
     @Test
     void randomEditsNeverGiveASecondGroup() {
@@ -87,6 +89,33 @@ class FoundingSimulationTest {
     @EnumSource(Changes.class)
     @Tag("slow")
     void noShortSequenceOfEditsGivesASecondGroup(Changes changes) {
+        int depth = LONG ? 4 : 2;
+        for (List<Integer> first : List.of(List.of(1), List.of(1, 2), List.of(1, 2, 3))) {
+            IntStream.range(0, 2 * (int) Math.pow(STEPS.size(), depth))
+                    .parallel()
+                    .forEach(number -> checkSequence(changes, first, depth, number));
+        }
+    }
+
+    /** Sequences of the long form, each of which has found a defect. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a late report changes the plan of a node that is about to vote, AT_FULL_STOP, 1, 89666",
+        "a sole voter meets changed members that do not list it, BY_LEADER, 3, 48473",
+        "two sole voters grow apart although their settings are equal, BY_LEADER, 1, 23757"
+    })
+    void rareSequence(String story, Changes changes, int firstVoters, int number) {
+        checkSequence(changes, List.of(1, 2, 3).subList(0, firstVoters), 4, number);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1729, second full stop", "2471, voter left out"})
+    void adviceHelpsAfterAVoterHasMissedAnEdit(int seed, String advice) {
+        assertThat(runRandomEdits(seed, 1)).containsKeys(advice, "all ready");
+    }
+
+    /** A step is a node that stops, followed by the voters with which it starts again, if it does. */
+    private static List<List<Integer>> listSteps() {
         List<List<Integer>> steps = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
             steps.add(List.of(id));
@@ -101,25 +130,19 @@ class FoundingSimulationTest {
                 }
             }
         }
-        int depth = LONG ? 4 : 2;
-        for (List<Integer> first : List.of(List.of(1), List.of(1, 2), List.of(1, 2, 3))) {
-            IntStream.range(0, 2 * (int) Math.pow(steps.size(), depth))
-                    .parallel()
-                    .forEach(number -> checkSequence(changes, first, steps, depth, number));
-        }
+        return steps;
     }
 
     /** The lowest bit of the number says whether all first voters stop; the rest chooses the steps. */
-    private static void checkSequence(
-            Changes changes, List<Integer> first, List<List<Integer>> steps, int depth, int number) {
+    private static void checkSequence(Changes changes, List<Integer> first, int depth, int number) {
         EditedCluster cluster = new EditedCluster(false, changes, changes != Changes.AT_FULL_STOP, number);
         first.forEach(id -> cluster.start(id, first, false));
         cluster.run(2 * SECOND);
         if (number % 2 == 1) {
             first.forEach(cluster::stop);
         }
-        for (int rest = number / 2, left = depth; left > 0; rest /= steps.size(), left--) {
-            List<Integer> step = steps.get(rest % steps.size());
+        for (int rest = number / 2, left = depth; left > 0; rest /= STEPS.size(), left--) {
+            List<Integer> step = STEPS.get(rest % STEPS.size());
             cluster.stop(step.get(0));
             if (step.size() > 1) {
                 cluster.start(step.get(0), step.subList(1, step.size()), false);
@@ -155,9 +178,15 @@ class FoundingSimulationTest {
                         .map(NodeId::of)
                         .map(cluster.disks::get)
                         .allMatch(disk -> disk == null || disk.data == 0);
-        IntStream.rangeClosed(1, 5).forEach(cluster::stop);
-        voters.forEach(id -> cluster.start(id, voters, false));
-        cluster.run(10 * SECOND);
+        restartAll(cluster, voters);
+        for (int round = 0; round < 2 && needsAnotherFullStop(cluster); round++) {
+            followAdvice(cluster, voters);
+        }
+        if (cluster.leaders().size() > 1) {
+            assertThat(cluster.leaders())
+                    .as("two leaders with equal settings raise the alarm\n%s", cluster)
+                    .noneMatch(each -> each.decision.foreign().isEmpty());
+        }
         Set<NodeId> wanted = cluster.running.keySet();
         boolean hasChanged = cluster.running.values().stream().anyMatch(each -> each.decision.hasChangedMembers());
         if (needsOperator
@@ -175,10 +204,41 @@ class FoundingSimulationTest {
             }
             cluster.run(200 * MILLI);
         }
-        assertThat(cluster.running.values())
+        assertThat(areReadyVoters(cluster))
                 .as("all are ready voters\n%s", cluster)
-                .allMatch(each -> each.isReady() && each.plan().voters().ids().equals(wanted));
+                .isTrue();
         assertThat(cluster.leaders()).as("one leads\n%s", cluster).hasSize(1);
         cluster.reached.add("all ready");
+    }
+
+    /** A node that has missed an earlier edit may first have to catch up with it, or be left out. */
+    private static boolean needsAnotherFullStop(EditedCluster cluster) {
+        return !areReadyVoters(cluster) && cluster.running.values().stream().anyMatch(each -> each.hasMissedAnEdit);
+    }
+
+    /** Leaves out the voters for which the nodes wait in vain, and then repeats the full stop, as their logs say. */
+    private static void followAdvice(EditedCluster cluster, List<Integer> voters) {
+        List<Integer> without = new ArrayList<>(voters);
+        cluster.running.values().stream()
+                .filter(each -> each.plan().hold() == Plan.Hold.AWAITS_VOTERS)
+                .flatMap(each -> each.plan().concerned().stream())
+                .forEach(id -> without.remove(Integer.valueOf(id.number())));
+        if (!without.equals(voters)) {
+            cluster.reached.add("voter left out");
+            restartAll(cluster, without);
+        }
+        cluster.reached.add("second full stop");
+        restartAll(cluster, voters);
+    }
+
+    private static void restartAll(EditedCluster cluster, List<Integer> voters) {
+        IntStream.rangeClosed(1, 5).forEach(cluster::stop);
+        voters.forEach(id -> cluster.start(id, voters, false));
+        cluster.run(10 * SECOND);
+    }
+
+    private static boolean areReadyVoters(EditedCluster cluster) {
+        return cluster.running.values().stream()
+                .allMatch(each -> each.isReady() && each.plan().voters().ids().equals(cluster.running.keySet()));
     }
 }
