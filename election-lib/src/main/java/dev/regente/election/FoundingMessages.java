@@ -34,8 +34,9 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
             case AWAITS_VOTERS ->
                 "its settings name other voters than those with which it has run (" + formatIds(plan.voters())
                         + "). The new voters apply once these run with the same peers: " + nodes
-                        + ". If a node is lost for good, take it out of the peers. If its data directory has not run with"
-                        + " those voters, start all nodes once without it";
+                        + ". If a node is lost for good, take it out of the peers. If it runs, but never joined the"
+                        + " previous voters, restart the others with peers that omit it, and then all nodes with the"
+                        + " full list";
             case NEEDS_OWN_VOTERS ->
                 "the cluster runs with other voters (" + nodes + ") than this node's settings name. " + FULL_STOP;
             case LEFT_BEHIND ->
