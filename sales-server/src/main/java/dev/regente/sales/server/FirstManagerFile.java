@@ -1,13 +1,15 @@
 package dev.regente.sales.server;
 
+import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.database.PrivateFiles;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
@@ -32,8 +34,12 @@ final class FirstManagerFile {
         Path draft = Files.createTempFile(parent, "first-manager", ".tmp");
         try {
             Files.write(draft, CommandCodec.encode(command).toArray());
+            try (FileChannel written = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
             PrivateFiles.copyOwnerFromParent(draft);
-            Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replace(draft, file);
+            AtomicFiles.makePathDurable(parent);
         } finally {
             Files.deleteIfExists(draft);
         }

@@ -1,12 +1,18 @@
 package dev.regente.sales.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.SalesDatabase;
+import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
+import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.DemoData;
+import dev.regente.sales.domain.Role;
+import dev.regente.sales.domain.User;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import jdk.jfr.Recording;
@@ -19,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * The name of a copied database survives a power failure. SQLite cannot use the library's test disk, so the JDK's flight
+ * What the commands and a snapshot write survives a power failure. SQLite cannot use the library's test disk, so the JDK's flight
  * recorder reports the calls of fsync.
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "directories are not synced there")
@@ -60,6 +66,26 @@ class DurableCopiesIT {
                         .execute("restore", "--from", backup.toString(), "--data", data.toString(), "--id", "2"))
                 .isZero());
         assertThat(synced).containsSubsequence(data, data.getParent(), dir, data);
+    }
+
+    @Test
+    void backupSyncsItsName() throws IOException {
+        Path data = Files.createDirectory(dir.resolve("n1"));
+        Files.move(backup, data.resolve("sales.db"));
+        List<Path> synced = recordSyncs(() -> assertThat(new CommandLine(new ServerCommand())
+                        .execute("backup", "--data", data.toString(), "--to", backup.toString()))
+                .isZero());
+        assertThat(synced).contains(dir);
+    }
+
+    @Test
+    void requestForTheFirstManagerSyncsItsContentAndThenItsPath() throws IOException {
+        Path data = dir.resolve("shop/n1");
+        User manager = new User(new Cpf("88888888888"), "Rosa", 1970, Role.MANAGER, "hash");
+        List<Path> synced = recordSyncs(() -> assertThatNoException()
+                .isThrownBy(() -> new FirstManagerFile(data).write(new Command.FirstManager(manager, 0))));
+        assertThat(synced).containsSubsequence(data, data.getParent(), dir);
+        assertThat(synced.get(0).getFileName().toString()).startsWith("first-manager");
     }
 
     @Test
