@@ -38,6 +38,8 @@ final class JvmWarmUp {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    /** These checks take about a minute, so an application that is only busy while it starts logs nothing. */
+    private static final int CHECKS_BEFORE_LOG = 7;
     /** Whether a warm-up has begun in this process, which needs only one. */
     private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
@@ -57,7 +59,7 @@ final class JvmWarmUp {
     static void beginOnce(Algorithm algorithm, BooleanSupplier isRunning) {
         if (!BEGUN.getAndSet(true)) {
             ThreadUtils.runInBackground("regente-warm-up", () -> new JvmWarmUp(AUTOMATIC, isRunning)
-                    .runWhenIdle(algorithm, () -> ProcessorProbe.hasSpareTime(NanoClock::nanos)));
+                    .runWhenIdle(algorithm, FIRST_PAUSE, () -> ProcessorProbe.hasSpareTime(NanoClock::nanos)));
         }
     }
 
@@ -65,11 +67,15 @@ final class JvmWarmUp {
      * Runs the practice failovers as soon as the process has spare processor time. On a busy machine they would take
      * that time from the real node, whose heartbeats would then be late enough to end the leadership.
      */
-    int runWhenIdle(Algorithm algorithm, BooleanSupplier hasSpareTime) {
-        long pause = FIRST_PAUSE.toNanos();
-        while (isWanted.getAsBoolean()) {
+    int runWhenIdle(Algorithm algorithm, Duration firstPause, BooleanSupplier hasSpareTime) {
+        long pause = firstPause.toNanos();
+        for (long checks = 1; isWanted.getAsBoolean(); checks++) {
             if (hasSpareTime.getAsBoolean()) {
                 return runPracticeFailovers(algorithm);
+            }
+            if (checks == CHECKS_BEFORE_LOG) {
+                LOG.info("the JVM warm-up is still waiting for spare processor time. Until it has run, the first"
+                        + " failover may take longer");
             }
             long end = NanoClock.nanos() + pause;
             // in short steps, so that the thread ends soon after its node

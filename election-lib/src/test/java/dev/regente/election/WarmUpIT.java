@@ -3,11 +3,13 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.runtime.CapturedLog;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class WarmUpIT {
@@ -35,14 +37,27 @@ class WarmUpIT {
     void automaticWarmUpWaitsForSpareProcessorTime() throws Exception {
         AtomicInteger probes = new AtomicInteger();
         JvmWarmUp untilSecondProbe = new JvmWarmUp(Duration.ofMillis(1), () -> probes.get() < 2);
-        assertThat(untilSecondProbe.runWhenIdle(Algorithm.BULLY, () -> probes.incrementAndGet() < 0))
+        assertThat(untilSecondProbe.runWhenIdle(Algorithm.BULLY, Duration.ZERO, () -> probes.incrementAndGet() < 0))
                 .as("leaders on a machine that stays busy")
                 .isZero();
         assertThat(probes).hasValue(2);
 
         await(() -> new JvmWarmUp(Duration.ofMillis(1), () -> true)
-                        .runWhenIdle(Algorithm.BULLY, () -> probes.incrementAndGet() > 3)
+                        .runWhenIdle(Algorithm.BULLY, Duration.ZERO, () -> probes.incrementAndGet() > 3)
                 > 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, 0", "7, 1", "50, 1"})
+    void warmUpThatKeepsWaitingSaysSoOnce(int busyProbes, int lines) throws Exception {
+        AtomicInteger probes = new AtomicInteger();
+        try (CapturedLog log = new CapturedLog(JvmWarmUp.class, "LOG")) {
+            new JvmWarmUp(Duration.ofMillis(1), () -> probes.get() < busyProbes)
+                    .runWhenIdle(Algorithm.BULLY, Duration.ZERO, () -> probes.incrementAndGet() < 0);
+            assertThat(log.lines)
+                    .filteredOn(line -> line.startsWith("info: the JVM warm-up is still waiting"))
+                    .hasSize(lines);
+        }
     }
 
     @Test

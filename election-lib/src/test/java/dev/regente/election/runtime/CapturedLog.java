@@ -9,14 +9,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 
 /** Collects the lines of a class's {@link Log} until it is closed. The library's tests have no logging back end. */
-final class CapturedLog implements AutoCloseable {
-    final List<String> lines = new CopyOnWriteArrayList<>();
+public final class CapturedLog implements AutoCloseable {
+    public final List<String> lines = new CopyOnWriteArrayList<>();
 
     private final Object log;
     private final Field logger = findField(Log.class, "logger");
     private final Object original;
 
-    CapturedLog(Class<?> owner, String constant) throws IllegalAccessException {
+    public CapturedLog(Class<?> owner, String constant) throws IllegalAccessException {
         log = findField(owner, constant).get(null);
         original = logger.get(log);
         InvocationHandler collect = (proxy, method, arguments) ->
