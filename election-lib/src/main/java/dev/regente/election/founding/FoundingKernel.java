@@ -216,9 +216,12 @@ public final class FoundingKernel implements Kernel<NodeReport> {
             return;
         }
         isSettled = true;
-        // Changed members prove nothing about a lineage that this node has only assumed.
-        Voters voters = changed.isUnknown() ? decision.plan().voters() : stored.voters();
-        Lineage lineage = changed.isUnknown() ? decision.plan().lineage() : stored.lineage();
+        // Changed members prove nothing about a lineage that this node has only assumed. One that it has seen on a
+        // peer is that of the cluster from which the members came.
+        boolean takesPlan =
+                changed.isUnknown() || (decision != null && decision.plan().basis() == Basis.SEEN);
+        Voters voters = takesPlan ? decision.plan().voters() : stored.voters();
+        Lineage lineage = takesPlan ? decision.plan().lineage() : stored.lineage();
         boolean awaitsVote = stored.standing() == Standing.SAW_CLUSTER || stored.standing() == Standing.AWAITS_VOTE;
         stored = new FoundingRecord(awaitsVote ? Standing.AWAITS_VOTE : Standing.MEMBER, voters, lineage);
     }
@@ -284,6 +287,9 @@ public final class FoundingKernel implements Kernel<NodeReport> {
                 || meetsChangedMembers) {
             return false;
         }
+        if (leadsApartFrom(peer)) {
+            return true;
+        }
         Lineage own = stored.lineage();
         if (own.isUnknown() || peer.ranAs().isUnknown()) {
             return changed.isUnknown()
@@ -297,6 +303,16 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         return own.isForeignTo(peer.ranAs())
                 || (own.descendsFrom(peer.ranAs()) && peer.hasLeader())
                 || (peer.ranAs().descendsFrom(own) && isSettled);
+    }
+
+    /** A lineage repeats if the founders of a cluster, after their removal, found another with empty disks. */
+    private boolean leadsApartFrom(NodeReport peer) {
+        return leader != null
+                && peer.hasLeader()
+                && !peer.voters().isUnknown()
+                && !peer.voters().contains(leader)
+                && !currentVoters().contains(peer.leader())
+                && peers.hasReportedWithoutConnection(peer.node());
     }
 
     private Plan choosePlan() {

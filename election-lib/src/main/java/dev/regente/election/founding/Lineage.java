@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  * Tells clusters of the same name apart, even when their settings have become equal (rule F5).
  *
  * <p>The first step is a checksum of the voters that founded the cluster. Two clusters cannot be founded with the same
- * voters, because their majorities would overlap. Each replacement of the voters by an edit of the settings adds a
- * step; a change of members by a leader does not.
+ * voters and disks, because their majorities would overlap. Each replacement of the voters by an edit of the settings
+ * adds a step; a change of members by a leader does not.
  *
  * @param steps the latest steps, oldest first; empty if the lineage is unknown, as after an upgrade from release 0.6
  */

@@ -17,6 +17,8 @@ final class PeerReports {
     private final FoundingSettings settings;
     private final TreeMap<NodeId, Received> reports = new TreeMap<>();
     private final TreeSet<NodeId> connected = new TreeSet<>();
+    /** The peers whose latest report arrived without a connection, and that have not connected since. */
+    private final TreeSet<NodeId> apart = new TreeSet<>();
     /** The peers whose disks this node's election has recorded. */
     private final TreeSet<NodeId> met = new TreeSet<>();
     /** The peers that this node has yet to try for the first time. */
@@ -45,6 +47,9 @@ final class PeerReports {
 
     void add(NodeReport report, long nowNanos) {
         reports.put(report.node(), new Received(report, nowNanos));
+        if (!isConnected(report.node())) {
+            apart.add(report.node());
+        }
         untried.remove(report.node());
         hanging.remove(report.node());
         // Only a connection shows whether a node that tells nothing accepts this one, and that may take a moment.
@@ -70,6 +75,7 @@ final class PeerReports {
     void setConnected(NodeId peer, boolean isConnected) {
         if (isConnected) {
             connected.add(peer);
+            apart.remove(peer);
         } else {
             connected.remove(peer);
         }
@@ -95,6 +101,11 @@ final class PeerReports {
 
     boolean isConnected(NodeId peer) {
         return connected.contains(peer);
+    }
+
+    /** A report from before a connection closed may be several changes of members behind. */
+    boolean hasReportedWithoutConnection(NodeId peer) {
+        return apart.contains(peer);
     }
 
     boolean isReachable(NodeId peer) {
@@ -170,6 +181,7 @@ final class PeerReports {
                 (rec, each) -> rec.with("report", each.report().encode()).with("nanos", each.nanos()),
                 rec -> new Received(NodeReport.decode(rec.text("report")), rec.num("nanos")));
         state.nodes("connected", connected);
+        state.nodes("apart", apart);
         state.nodes("met", met);
         state.nodes("hanging", hanging);
         state.nodes("untried", untried);

@@ -76,9 +76,14 @@ final class EditedCluster {
     /** The settings of the node that first planned each lineage. */
     private final Map<Lineage, FoundingSettings> firstPlanners = new HashMap<>();
 
+    /** The lineages with which a node has voted or known a leader. */
+    private final Set<Lineage> usedLineages = new HashSet<>();
+
     private long now;
     private long order;
     private int clusters;
+    private Lineage lastToLead = Lineage.UNKNOWN;
+    private boolean hasDiverged;
 
     EditedCluster(boolean isRing, Changes changes, boolean hasLog, long seed) {
         this.isRing = isRing;
@@ -150,6 +155,12 @@ final class EditedCluster {
     /** Returns how many clusters have been founded. */
     int clusters() {
         return clusters;
+    }
+
+    /** Returns whether two groups were founded apart, or one has led beside or after its successor. */
+    boolean hasDiverged() {
+        return hasDiverged
+                || usedLineages.stream().anyMatch(one -> usedLineages.stream().anyMatch(one::isForeignTo));
     }
 
     @Override
@@ -411,7 +422,9 @@ final class EditedCluster {
             String held = plan().hold() == Plan.Hold.NONE && !next.awaitsVote() ? "" : "held";
             ask(new ElectionAsk.Participate(
                     roster().members(), held, plan().hold() == Plan.Hold.NONE && plan().basis() != Plan.Basis.SEEN));
-            boolean isMember = founding.report().stage() == NodeReport.Stage.RUNNING;
+            NodeReport report = founding.report();
+            usedLineages.add(report.ranAs());
+            boolean isMember = report.stage() == NodeReport.Stage.RUNNING;
             memberSince = !isMember ? -1 : memberSince < 0 ? now : memberSince;
         }
 
@@ -451,6 +464,10 @@ final class EditedCluster {
                                 || !other.plan().lineage().equals(plan().lineage()),
                         "a group has one leader");
             }
+            hasDiverged |= leaders().size() > 1
+                    || (plan().lineage().differsFrom(lastToLead)
+                            && !plan().lineage().descendsFrom(lastToLead));
+            lastToLead = plan().lineage();
             Long before = lastTokens.put(plan().lineage(), token);
             check(before == null || before < token, "a group's tokens grow");
             disk.data = disk.data == 0 ? ++clusters : disk.data;

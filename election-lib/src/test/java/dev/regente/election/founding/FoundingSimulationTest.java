@@ -187,10 +187,15 @@ class FoundingSimulationTest {
                     .as("two leaders with equal settings raise the alarm\n%s", cluster)
                     .noneMatch(each -> each.decision.foreign().isEmpty());
         }
+        if (!cluster.hasDiverged()) {
+            assertThat(cluster.running.values())
+                    .as("a cluster that has never split raises no alarm\n%s", cluster)
+                    .allMatch(each -> each.decision.foreign().isEmpty());
+        }
         Set<NodeId> wanted = cluster.running.keySet();
         boolean hasChanged = cluster.running.values().stream().anyMatch(each -> each.decision.hasChangedMembers());
         if (needsOperator
-                || cluster.reached.contains("alarm")
+                || (cluster.hasDiverged() && cluster.reached.contains("alarm"))
                 || cluster.reached.contains("LEFT_BEHIND")
                 || (hasChanged && cluster.leaders().isEmpty())) {
             return;
