@@ -261,6 +261,7 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
             }
         });
         logIfNew("settings", messages.describeUnusedSettings(next), line -> LOG.warn("Node {}: {}.", self, line));
+        logIfNew("unfinished", messages.describeUnfinishedEdit(next), line -> LOG.warn("Node {}: {}.", self, line));
     }
 
     private void logAtOnce(Decision next) {

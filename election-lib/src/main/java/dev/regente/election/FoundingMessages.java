@@ -110,6 +110,31 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
         return found + "To change them, run " + String.join(", then ", commands);
     }
 
+    /** Returns what an edit at a full stop is waiting for; an empty text if none is unfinished. */
+    String describeUnfinishedEdit(Decision decision) {
+        if (decision.unfinished().isEmpty()) {
+            return "";
+        }
+        Voters running = decision.plan().voters();
+        List<NodeId> leaving =
+                decision.unfinished().stream().filter(running::contains).toList();
+        List<NodeId> joining = decision.unfinished().stream()
+                .filter(id -> !running.contains(id))
+                .toList();
+        String removals = leaving.stream()
+                .map(id -> formatCommand("remove " + id.number(), running))
+                .collect(Collectors.joining(", then "));
+        String waiting = "the voters are " + formatIds(running) + " so far. The edit of the peers is waiting for ";
+        if (2 * leaving.size() >= running.members().size()) {
+            return waiting + "a leader, because the members have changed before, and the voters that remain are no"
+                    + " majority. Start " + LogPhrases.formatNodes(leaving) + " again, and then run " + removals;
+        } else if (!joining.isEmpty()) {
+            return waiting + LogPhrases.formatNodes(joining) + " to start with the same peers and join";
+        }
+        return waiting + "the leader to remove " + LogPhrases.formatNodes(leaving) + ". If that does not happen, run "
+                + removals;
+    }
+
     /** Returns a warning if the node drops a majority of its voters; otherwise an empty text. */
     String describeDroppedVoters(Plan plan) {
         return plan.hold() != Plan.Hold.NONE || plan.concerned().isEmpty()

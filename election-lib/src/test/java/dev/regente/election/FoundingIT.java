@@ -4,6 +4,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.observe.Health;
+import dev.regente.election.runtime.CapturedLog;
 import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.tcp.LoopbackPorts;
 import java.net.URL;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 
@@ -190,6 +192,89 @@ class FoundingIT {
             awaitReady(voters);
         }
         assertThat(tokens).doesNotHaveDuplicates();
+    }
+
+    private void restartAll(int... ids) throws Exception {
+        stopAll();
+        for (int id : ids) {
+            start(id, peers(ids));
+        }
+    }
+
+    /** The nodes that return have the lineage from before the voters were replaced. */
+    @ParameterizedTest
+    @CsvSource({"3, 1, 2", "5, 2, 3", "5, 1, 3"})
+    void nodesThatWereLeftOutReturnAtAFullStop(int all, int remaining, int last) throws Exception {
+        for (int size : List.of(all, remaining, last)) {
+            restartAll(IntStream.rangeClosed(1, size).toArray());
+            awaitReady(IntStream.rangeClosed(1, size).boxed().toArray(Integer[]::new));
+        }
+        assertThat(elections.values())
+                .allMatch(node -> node.control().foreignNodes().isEmpty());
+    }
+
+    @Test
+    void logNamesTheNewVoterThatHasNotStarted() throws Exception {
+        restartAll(1);
+        awaitReady(1);
+        stopAll();
+        try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
+            start(1, peers(1, 2, 3));
+            start(2, peers(1, 2, 3));
+            await(
+                    () -> log.has("the voters are 1, 2 so far. The edit of the peers is waiting for node 3"),
+                    () -> log.lines);
+        }
+        start(3, peers(1, 2, 3));
+        awaitReady(1, 2, 3);
+    }
+
+    @Test
+    void logNamesTheCommandForAVoterThatTheLeaderDoesNotRemove() throws Exception {
+        restartAll(1);
+        awaitReady(1);
+        restartAll(1, 2, 3);
+        awaitReady(1, 2, 3);
+        stopAll();
+        try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
+            start(1, peers(1, 2));
+            await(() -> log.has("If that does not happen, run 'regente node remove 3 "), () -> log.lines);
+        }
+    }
+
+    @Test
+    void logExplainsAnEditThatDropsAMajorityOfChangedMembers() throws Exception {
+        restartAll(1);
+        awaitReady(1);
+        restartAll(1, 2);
+        awaitReady(1, 2);
+        try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
+            restartAll(1);
+            await(() -> log.has("Start node 2 again, and then run 'regente node remove 2 "), () -> log.lines);
+        }
+        start(2, peers(1, 2));
+        awaitReady(1, 2);
+        elections.get(1).members().remove(2, step -> {});
+        stop(2);
+        awaitReady(1);
+    }
+
+    /** Both clusters have the same lineage, because the same node has founded them. */
+    @Test
+    void removedFounderThatStartsAfreshIsReportedAsASecondCluster() throws Exception {
+        restartAll(1);
+        awaitReady(1);
+        restartAll(1, 2, 3);
+        awaitReady(1, 2, 3);
+        elections.get(2).members().remove(1, step -> {});
+        stop(1);
+        awaitReady(2, 3);
+        Files.move(data(1), directory.resolve("removed"));
+        restartAll(1);
+        awaitReady(1);
+        restartAll(1, 2, 3);
+        await(() -> elections.values().stream()
+                .noneMatch(node -> node.control().foreignNodes().isEmpty()));
     }
 
     /** Both have grown, so their members no longer come from the settings. */

@@ -73,7 +73,8 @@ final class ExplanationSentences {
                         + ". The safety level classic does not prevent two leaders";
             case "runs" -> "This node is running. Open elections: " + getDetail("elections");
             case "no-member-any-more" ->
-                "This node was removed from the cluster. The voters are now " + formatNodeDetail("voters");
+                "This node was removed from the cluster, or has not been added yet. The voters are now "
+                        + formatNodeDetail("voters");
             case Explanation.NOT_STARTED -> "This node has not been started";
             case Explanation.STOPPED ->
                 getDetail("reason").isEmpty() || getDetail("reason").equals("closed")

@@ -34,7 +34,7 @@ public final class CapturedLog implements AutoCloseable {
         }
     }
 
-    boolean has(String part) {
+    public boolean has(String part) {
         return lines.stream().anyMatch(line -> line.contains(part));
     }
 
