@@ -2,6 +2,7 @@ package dev.regente.election.files;
 
 import dev.regente.election.loop.Log;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -13,9 +14,11 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.Comparator;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Helpers to create directories, replace files atomically, and make directory entries durable where the system
@@ -92,6 +95,24 @@ public final class AtomicFiles {
         runWithRetries(
                 WINDOWS,
                 () -> Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
+    }
+
+    /**
+     * Deletes a directory with all that it holds, if it exists. Windows may keep the files of a killed process open for
+     * a moment after the process has ended, so the deletion is retried there.
+     */
+    public static void deleteTree(Path directory) throws IOException {
+        runWithRetries(WINDOWS, () -> {
+            if (Files.exists(directory)) {
+                try (Stream<Path> files = Files.walk(directory)) {
+                    for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                        Files.deleteIfExists(file);
+                    }
+                } catch (UncheckedIOException e) {
+                    throw e.getCause();
+                }
+            }
+        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.regente.sim.files;
 
+import dev.regente.election.files.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +24,6 @@ public final class Directories {
 
     /** Deletes a directory and all its contents. Does nothing if the directory does not exist. */
     public static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            for (Path file : listBottomUp(directory)) {
-                Files.deleteIfExists(file);
-            }
-        }
+        AtomicFiles.deleteTree(directory);
     }
 }
