@@ -4,6 +4,7 @@ import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sales.file.text.TextSanitizer;
 import dev.regente.sales.log.NodeStatusListener;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -87,8 +88,10 @@ final class OperatorLog implements NodeStatusListener {
             Map.entry("storage-failed", "it cannot write to its disk"));
 
     private final NodeId self;
+    private final Duration timeout;
     private final BiConsumer<Level, String> log;
     private Optional<NodeId> leader = Optional.empty();
+    private long leaderSinceNanos;
     /** Why the failure detector last suspected a node; empty once the leader has changed. */
     private String suspicion = "";
 
@@ -109,11 +112,13 @@ final class OperatorLog implements NodeStatusListener {
     /**
      * Creates the operator log of the node {@code self}.
      *
+     * @param timeout how long a silent leader goes unsuspected
      * @param log receives each line with its level
      * @param onChange runs whenever this node starts or stops accepting sales
      */
-    OperatorLog(NodeId self, BiConsumer<Level, String> log, Runnable onChange) {
+    OperatorLog(NodeId self, Duration timeout, BiConsumer<Level, String> log, Runnable onChange) {
         this.self = self;
+        this.timeout = timeout;
         this.log = log;
         this.onChange = onChange;
     }
@@ -138,7 +143,9 @@ final class OperatorLog implements NodeStatusListener {
             case AT_RISK -> warnOfSlowMajority(event);
             case REVOKED ->
                 logAboutNode(
-                        PLANNED.contains(event.reason()) ? Level.INFO : Level.WARN,
+                        PLANNED.contains(event.reason()) || (event.reason().equals("superseded") && isLeaderNew(event))
+                                ? Level.INFO
+                                : Level.WARN,
                         self,
                         "is no longer the coordinator (term " + event.term() + "): " + describeReason(event.reason()));
             default -> {
@@ -169,6 +176,7 @@ final class OperatorLog implements NodeStatusListener {
         Optional<NodeId> previous = leader;
         leader = current;
         if (current.isPresent()) {
+            leaderSinceNanos = event.nanos();
             logAboutNode(
                     Level.INFO,
                     current.get(),
@@ -176,9 +184,11 @@ final class OperatorLog implements NodeStatusListener {
                             + ")" + (event.hearsay() ? ", according to other nodes" : ""));
         } else if (previous.isPresent() && !stopping && !previous.get().equals(self)) {
             // This branch is only for other nodes, because logEvent reports the end of this node's own leadership.
-            boolean planned = PLANNED.contains(suspicion) || isShuttingDown(previous.get());
+            boolean isRoutine = PLANNED.contains(suspicion)
+                    || isShuttingDown(previous.get())
+                    || (suspicion.isEmpty() && isLeaderNew(event));
             logAboutNode(
-                    planned ? Level.INFO : Level.WARN,
+                    isRoutine ? Level.INFO : Level.WARN,
                     previous.get(),
                     "is no longer the coordinator"
                             + (suspicion.isEmpty()
@@ -187,6 +197,14 @@ final class OperatorLog implements NodeStatusListener {
                             + ". Waiting for a new one");
         }
         suspicion = "";
+    }
+
+    /**
+     * Returns whether the leader is too new for any node to have found it silent. If another replaces it now, two
+     * elections have overlapped, as when the servers start together.
+     */
+    private boolean isLeaderNew(ElectionEvent event) {
+        return Duration.ofNanos(event.nanos() - leaderSinceNanos).compareTo(timeout) < 0;
     }
 
     private boolean isShuttingDown(NodeId peer) {

@@ -103,6 +103,7 @@ public final class SalesNode implements AutoCloseable {
         this.onChange = warmUp.orElse(() -> {});
         this.operatorLog = new OperatorLog(
                 config.self(),
+                config.timeout(),
                 (level, line) -> {
                     if (warmUp.isEmpty()) {
                         logForOperator(level, line);

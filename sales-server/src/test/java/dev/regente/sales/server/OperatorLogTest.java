@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the log lines for events. */
 class OperatorLogTest {
@@ -15,7 +18,8 @@ class OperatorLogTest {
     private static final NodeId N3 = NodeId.of(3);
 
     private final List<String> lines = new ArrayList<>();
-    private final OperatorLog log = new OperatorLog(N1, (level, line) -> lines.add(level + " " + line), () -> {});
+    private final OperatorLog log =
+            new OperatorLog(N1, Duration.ofSeconds(1), (level, line) -> lines.add(level + " " + line), () -> {});
 
     private void on(ElectionEvent.Kind kind, NodeId node, long term, String reason) {
         log.logEvent(new ElectionEvent(kind, node, term, false, reason, null, 0, 0));
@@ -48,6 +52,21 @@ class OperatorLogTest {
                 .containsExactly(
                         "INFO Node 1 (this node) is now the coordinator (term 4).",
                         "WARN Node 1 is no longer the coordinator (term 4): a majority of the nodes did not answer in time.");
+    }
+
+    /** Servers that start together may win two elections in quick succession, although nothing has failed. */
+    @ParameterizedTest
+    @CsvSource({"1, 999, INFO", "1, 1000, WARN", "2, 999, INFO", "2, 1000, WARN"})
+    void replacedCoordinatorIsAWarningOnlyAfterATimeout(int coordinator, long millis, String level) {
+        long elected = 7_000_000_000L;
+        long replaced = elected + millis * 1_000_000;
+        log.logEvent(
+                new ElectionEvent(ElectionEvent.Kind.LEADER, NodeId.of(coordinator), 1, false, "", null, elected, 0));
+        if (coordinator == 1) {
+            log.logEvent(new ElectionEvent(ElectionEvent.Kind.REVOKED, N1, 1, false, "superseded", null, replaced, 0));
+        }
+        log.logEvent(new ElectionEvent(ElectionEvent.Kind.LEADER, null, 0, false, "", null, replaced, 0));
+        assertThat(lines).hasSize(2).last().asString().startsWith(level + " Node " + coordinator + " is no longer");
     }
 
     /** To explain an outage, operators need to know whether a node died or was paused, and what it reported before. */
