@@ -61,6 +61,7 @@ public final class SalesNode implements AutoCloseable {
 
     private final NodeSettings settings;
     private final OperatorLog operatorLog;
+    private final boolean isWarmUp;
     private final Runnable onChange;
     private final RecentElectionEvents recentEvents = new RecentElectionEvents();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
@@ -100,12 +101,13 @@ public final class SalesNode implements AutoCloseable {
      */
     private SalesNode(NodeSettings settings, ElectionConfig config, Optional<Runnable> warmUp) {
         this.settings = settings;
+        this.isWarmUp = warmUp.isPresent();
         this.onChange = warmUp.orElse(() -> {});
         this.operatorLog = new OperatorLog(
                 config.self(),
                 config.timeout(),
                 (level, line) -> {
-                    if (warmUp.isEmpty()) {
+                    if (!isWarmUp) {
                         logForOperator(level, line);
                     }
                 },
@@ -249,8 +251,10 @@ public final class SalesNode implements AutoCloseable {
         runningElection = election;
         parts.push(election);
         log.onElectionStarted();
-        housekeeping = new NodeSetupTasks(data, log, settings, this::reportStatusToPeers);
-        parts.push(housekeeping);
+        if (!isWarmUp) {
+            housekeeping = new NodeSetupTasks(data, log, settings, this::reportStatusToPeers);
+            parts.push(housekeeping);
+        }
         // Pushed last, so that it runs first on shutdown: the peers must receive the final status before the
         // connections close.
         parts.push(this::reportStatusToPeers);
@@ -335,7 +339,7 @@ public final class SalesNode implements AutoCloseable {
                     .detail("reason")
                     .filter(reason -> reason.startsWith("a new disk"))
                     .isPresent();
-            if (!isFirstStart) {
+            if (!isFirstStart && !isWarmUp) {
                 // Log a warning, because the node otherwise looks healthy and may need an operator's action.
                 LOG.warn("Node {}: {}", settings.id, event.explanation().toSentence());
             }
