@@ -2,6 +2,7 @@ package dev.regente.sales.server;
 
 import dev.regente.election.ElectionControl;
 import dev.regente.election.HandOffResult;
+import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.domain.CommandCodec;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +33,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Warms up the JVM before a node reports that it is ready. Three temporary nodes, on free ports and in a temporary
@@ -251,10 +250,8 @@ final class ServerWarmUp implements AutoCloseable {
         if (directory == null) {
             return;
         }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            AtomicFiles.deleteTree(directory);
         } catch (IOException e) {
             // A virus scanner may have a file open. Leftover files are harmless, because the operating system cleans
             // its temporary directory.
