@@ -64,6 +64,7 @@
       <relocate from="@{from}" version="0.6.0-SNAPSHOT"/>
       <relocate-release from="@{from}" version="0.6.0"/>
       <relocate from="@{from}" version="0.7.0-SNAPSHOT"/>
+      <relocate-release from="@{from}" version="0.7.0"/>
       <!-- release/make adds each release and its SNAPSHOT here -->
     </sequential>
   </macrodef>

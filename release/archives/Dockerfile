@@ -1,4 +1,4 @@
-# The image of every command: docker build -t regente:0.7.0 release/archives, after mvn -DskipTests package.
+# The image of every command: docker build -t regente:0.8.0-SNAPSHOT release/archives, after mvn -DskipTests package.
 FROM eclipse-temurin:21-jre
 RUN useradd --system --uid 10001 --create-home regente \
     && install -d -o regente -m 700 /var/lib/regente
