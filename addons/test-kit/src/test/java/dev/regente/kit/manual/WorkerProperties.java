@@ -28,7 +28,7 @@ class WorkerProperties {
     abstract static class WorkerTest {
         record Worker(LeaderElection election, LongConsumer table) {
             void work() {
-                if (election.isLeader()) table.accept(election.leadership().term());
+                election.tryAsLeader(table::accept);
             }
         }
 
