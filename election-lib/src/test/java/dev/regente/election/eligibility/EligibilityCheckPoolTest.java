@@ -2,6 +2,8 @@ package dev.regente.election.eligibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.Failures;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
@@ -41,5 +43,17 @@ class EligibilityCheckPoolTest {
         CompletableFuture.runAsync(() -> {}, threads.createExecutorForCheck()).join();
 
         assertThat(hangs).isNotDone();
+    }
+
+    @Test
+    void checkRunsAfterMoreFailuresThanThreads() throws Exception {
+        for (int i = 0; i < 40; i++) {
+            threads.createExecutorForCheck().execute(() -> {
+                Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {});
+                Failures.DEFECT.now();
+            });
+        }
+        CompletableFuture<Void> later = CompletableFuture.runAsync(() -> {}, threads.createExecutorForCheck());
+        assertThat(later).succeedsWithin(Duration.ofMinutes(5));
     }
 }

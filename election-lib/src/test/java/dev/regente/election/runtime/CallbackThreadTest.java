@@ -2,9 +2,13 @@ package dev.regente.election.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.Failures;
 import dev.regente.election.kernel.NodeId;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class CallbackThreadTest {
@@ -61,5 +65,29 @@ class CallbackThreadTest {
         assertThat(received.take()).isEqualTo("the next one");
         callbacks.stop();
         callbacks.awaitQueued();
+    }
+
+    @Test
+    void queueThatOverflowedWithFailingCallbacksIsFreeAgain() throws Exception {
+        CallbackThread overflowing = new CallbackThread();
+        AtomicInteger calls = new AtomicInteger();
+        for (int i = 0; i < 5_000; i++) {
+            overflowing.addOptional("listener", () -> {
+                if (calls.incrementAndGet() % 1_000 == 0) {
+                    Failures.DEFECT.now();
+                }
+            });
+        }
+        CompletableFuture<String> atTheEnd = new CompletableFuture<>();
+        overflowing.add(
+                "last",
+                () -> overflowing.addOptional("later", () -> atTheEnd.complete(overflowing.describeRunningCallback())));
+        overflowing.start(NodeId.of(1));
+        try {
+            assertThat(atTheEnd.get(5, TimeUnit.MINUTES)).contains("; 0 more callbacks");
+            assertThat(calls).hasValue(4_096);
+        } finally {
+            overflowing.stop();
+        }
     }
 }

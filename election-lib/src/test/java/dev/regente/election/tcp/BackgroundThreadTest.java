@@ -5,11 +5,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.Failures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class BackgroundThreadTest {
+    @Test
+    void queueThatOverflowedWithFailingTasksIsFreeAgain() throws Exception {
+        BackgroundThread thread = new BackgroundThread("overflowing");
+        try {
+            for (int round = 0; round < 2; round++) {
+                CompletableFuture<Void> running = new CompletableFuture<>();
+                CompletableFuture<Void> proceed = new CompletableFuture<>();
+                thread.execute(
+                        () -> {
+                            running.complete(null);
+                            proceed.join();
+                        },
+                        failure -> {});
+                running.get(5, TimeUnit.MINUTES);
+                CountDownLatch failed = new CountDownLatch(64);
+                long accepted = IntStream.range(0, 100)
+                        .filter(i -> thread.execute(Failures.DEFECT::now, failure -> failed.countDown()))
+                        .count();
+                proceed.complete(null);
+                assertThat(accepted).isEqualTo(64);
+                assertThat(failed.await(5, TimeUnit.MINUTES)).isTrue();
+            }
+        } finally {
+            thread.close();
+        }
+    }
 
     /** Otherwise the event loop would wait for the answer for ever, for instance to dial a peer whose name is resolved. */
     @ParameterizedTest

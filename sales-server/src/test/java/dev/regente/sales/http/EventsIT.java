@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sales.http.exchange.JsonBody;
+import dev.regente.support.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -153,6 +155,14 @@ class EventsIT {
         for (InputStream body : open) {
             body.close();
         }
+        // The server notices a closed connection when it writes to it.
+        AtomicInteger sales = new AtomicInteger();
+        Await.await("a free place", () -> {
+            record("wake-" + sales.incrementAndGet());
+            HttpResponse<InputStream> response = open(null, null);
+            response.body().close();
+            return response.statusCode() == 200;
+        });
     }
 
     @Test

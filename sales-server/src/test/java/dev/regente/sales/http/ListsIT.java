@@ -326,6 +326,9 @@ class ListsIT {
             failing.left().set(2);
             assertThatThrownBy(() -> broken.client.send(export, HttpResponse.BodyHandlers.ofString()))
                     .isInstanceOf(IOException.class);
+            // As many exports have failed as may run at once.
+            failing.left().set(-1);
+            assertThat(broken.get("/api/sales.csv", seller).status()).isEqualTo(200);
         }
     }
 }
