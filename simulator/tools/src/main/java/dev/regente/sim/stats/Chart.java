@@ -200,23 +200,13 @@ public final class Chart {
 
     /**
      * Returns the horizontal offset between points of different series with the same x value, so that none hides
-     * another. Returns 0 if any series is drawn without markers.
+     * another. Returns 0 on a numeric axis, where a shifted point would show another value.
      */
     private double computeSeriesOffset(ChartScale x) {
-        if (!series.stream().allMatch(Series::marked)) {
+        if (categories.isEmpty() || !series.stream().allMatch(Series::marked)) {
             return 0;
         }
-        double[] places = series.stream()
-                .flatMap(each -> each.points.stream())
-                .mapToDouble(point -> x.toPixel(point.x))
-                .sorted()
-                .distinct()
-                .toArray();
-        double nearest = WIDTH;
-        for (int i = 1; i < places.length; i++) {
-            nearest = Math.min(nearest, places[i] - places[i - 1]);
-        }
-        return Math.min(SPREAD, 0.7 * nearest) / series.size();
+        return Math.min(SPREAD, 0.7 * (x.toPixel(1.5) - x.toPixel(0.5))) / series.size();
     }
 
     private void drawSeries(int seriesIndex, ChartScale x, ChartScale y, double shift, SvgBuilder svg) {

@@ -13,6 +13,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
@@ -59,7 +60,7 @@ class ChartTest {
     /** A paper may be printed in grey: then only markers, fillings and dashes distinguish series. */
     @Test
     void seriesDifferWithoutColoursAndDoNotHideEachOther() {
-        Chart chart = new Chart("", "x", "y");
+        Chart chart = new Chart("", "x", "y").withCategories(List.of("one"));
         IntStream.range(0, 12).forEach(i -> chart.addJoinedPoints("s" + i, List.of(new Point(1, 1, 0.5))));
         String grey = chart.toSvg().replaceAll("#(?!fff)[0-9a-f]{6}", "grey");
         assertThat(Pattern.compile("(stroke-width=.*)/>")
@@ -87,6 +88,25 @@ class ChartTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> chart.addLine("one more", ONE))
                 .withMessageContaining("at most 12 series");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void pointsOfAllSeriesLieAboveTheTicksOfTheirValues(boolean logarithmic) throws Exception {
+        Chart chart = new Chart("", "x", "y").withLogarithmicAxes(logarithmic, false);
+        IntStream.range(0, 3).forEach(i -> chart.addPoints("s" + i, List.of(new Point(10, i), new Point(50, i))));
+        String svg = chart.toSvg();
+        List<Double> ticks = elements(svg, "text").stream()
+                .filter(text -> text.getTextContent().matches("10|50"))
+                .map(text -> Double.valueOf(text.getAttribute("transform").replaceFirst("translate.([0-9.]+).*", "$1")))
+                .toList();
+        assertThat(Pattern.compile("M([0-9.]+) [0-9.]+m")
+                        .matcher(svg)
+                        .results()
+                        .limit(6)
+                        .map(marker -> Double.valueOf(marker.group(1))))
+                .hasSize(6)
+                .hasSameElementsAs(ticks);
     }
 
     @Test
