@@ -267,7 +267,7 @@ final class ExploreCommand extends SimSubcommand {
             double collision = (double) result.distinct() * result.distinct() / 2 * StrictMath.pow(2, -64);
             out.printf(Locale.ROOT, "probability that a hash collision hid a state: %.1e%n", collision);
         }
-        ExplorationCoverage coverage = target.coverage();
+        ExplorationCoverage coverage = target.coverageAfterSearch();
         if (!coverage.unused().isEmpty()) {
             out.println("scenario keys that explore ignores: " + String.join(", ", coverage.unused()));
         }
@@ -330,8 +330,8 @@ final class ExploreCommand extends SimSubcommand {
         report.put("depth", result.depth());
         report.put("complete", result.isComplete());
         report.put("stopped", result.stopped());
-        report.putPOJO("unchecked", target.coverage().unchecked());
-        report.putPOJO("unused", target.coverage().unused());
+        report.putPOJO("unchecked", target.coverageAfterSearch().unchecked());
+        report.putPOJO("unused", target.coverageAfterSearch().unused());
         report.put("seconds", result.nanos() / 1e9);
         ArrayNode violations = report.putArray("violations");
         for (CounterexampleFile file : found) {

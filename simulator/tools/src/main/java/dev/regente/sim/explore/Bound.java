@@ -51,7 +51,10 @@ public enum Bound {
             "Clock drift in parts per million: whenever time advances (see --ticks), each node's clock gains or loses"
                     + " this much (default: 0)."),
     /** Number of connections that open or close after the start. */
-    LINKS(0, "N", "Maximum number of times that a connection opens or closes (default: 0)."),
+    LINKS(
+            0,
+            "N",
+            "Maximum number of times that a connection opens or closes, or that cluster.detector begins or ends a suspicion (default: 0; any with a perfect detector; twice the number of nodes with an eventually perfect one)."),
     /** Number of application requests, such as a leadership transfer or a sale. */
     ASKS(0, "N", "Maximum number of application requests, such as a leadership transfer or a sale (default: 0)."),
     /** Number of different values that the application writes, such as sales. */

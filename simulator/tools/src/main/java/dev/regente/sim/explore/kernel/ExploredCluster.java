@@ -3,6 +3,7 @@ package dev.regente.sim.explore.kernel;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.scenario.Detector;
 import java.util.List;
 
 /**
@@ -67,6 +68,11 @@ public interface ExploredCluster {
     /** Returns true if kernels receive an event when a connection opens or closes. */
     default boolean reportsConnectionChanges() {
         return true;
+    }
+
+    /** Returns the failure detector. An oracle also reports peers that were never connected, and may err. */
+    default Detector detector() {
+        return Detector.TIMEOUT;
     }
 
     /** Returns true if all messages sent at the start are delivered before the exploration begins. */

@@ -2,7 +2,9 @@ package dev.regente.sim.explore.kernel;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.StableHash;
 import dev.regente.sim.explore.Bound;
 import dev.regente.sim.explore.Bounds;
@@ -10,6 +12,7 @@ import dev.regente.sim.explore.Network;
 import dev.regente.sim.explore.search.Action;
 import dev.regente.sim.explore.search.BrokenProperty;
 import dev.regente.sim.explore.search.Model;
+import dev.regente.sim.scenario.Detector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,9 @@ public final class KernelModel implements Model<SystemState> {
     private final AtomicLong outcomeCount = new AtomicLong();
     private final AtomicLong stepsBeyondBounds = new AtomicLong();
     private final SystemState start;
+    private volatile boolean electedWithTerm;
+    private volatile boolean electedWithoutTerm;
+    private volatile boolean clockWasRead;
 
     /**
      * Creates a model whose initial state is a newly started cluster.
@@ -213,12 +219,7 @@ public final class KernelModel implements Model<SystemState> {
             actions.add(KernelAction.of(Step.Kind.DURABLE, node, 0));
         }
         if (allowsAnotherAction(state, Bound.LINKS)) {
-            for (int peer = 0; peer < size; peer++) {
-                boolean connected = ((here.links() >> peer) & 1) != 0;
-                if (peer != node && connected != state.nodeAt(peer).state.up()) {
-                    actions.add(KernelAction.ofLinkChange(node, peer, !connected));
-                }
-            }
+            addLinkActions(state, node, here, actions);
         }
         if (allowsAnotherAction(state, Bound.CRASHES)) {
             for (int writes = 0; writes <= here.pending().size(); writes++) {
@@ -236,11 +237,27 @@ public final class KernelModel implements Model<SystemState> {
         }
     }
 
+    private void addLinkActions(SystemState state, int node, NodeState here, List<Action> actions) {
+        boolean mayErr = cluster.detector().kind() == Detector.Kind.EVENTUALLY_PERFECT;
+        for (int peer = 0; peer < size; peer++) {
+            boolean connected = ((here.links() >> peer) & 1) != 0;
+            boolean unreported = (here.links() & NodeState.unreportedBit(peer)) != 0;
+            boolean up = state.nodeAt(peer).state.up();
+            if (peer != node && (connected != up || unreported || (connected && mayErr))) {
+                actions.add(KernelAction.ofLinkChange(node, peer, up && !connected));
+            }
+        }
+    }
+
     /** Returns the action that starts a process on {@code node}, connected to all running nodes. */
     KernelAction createStartAction(SystemState state, int node) {
         long connected = 0;
         for (int peer = 0; peer < size && cluster.reportsConnectionChanges(); peer++) {
-            connected |= peer != node && state.nodeAt(peer).state.up() ? 1L << peer : 0;
+            if (peer != node && state.nodeAt(peer).state.up()) {
+                connected |= 1L << peer;
+            } else if (peer != node && cluster.detector().oracle()) {
+                connected |= NodeState.unreportedBit(peer);
+            }
         }
         return KernelAction.of(Step.Kind.RESTART, node, connected);
     }
@@ -340,6 +357,16 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     private CachedNodeState.Outcome createOutcome(int node, Step step, CachedNodeState after) {
+        for (Notice notice : step.notices()) {
+            if (notice instanceof ElectionNotice.Elected elected && elected.token() != 0) {
+                electedWithTerm = true;
+            } else if (notice instanceof ElectionNotice.Elected) {
+                electedWithoutTerm = true;
+            }
+        }
+        if (runner.get().wasClockRead()) {
+            clockWasRead = true;
+        }
         List<InFlightMessage> sent = step.sent().stream()
                 .map(each -> internMessage(node, cluster.nodes().indexOf(each.to()), each.message()))
                 .toList();
@@ -419,6 +446,21 @@ public final class KernelModel implements Model<SystemState> {
     /** Returns true if a message that was delivered can be delivered again. */
     boolean canRedeliverMessages() {
         return network == Network.SET;
+    }
+
+    /** Returns whether the steps so far have elected leaders, but none with a term. */
+    public boolean hasOnlyLeadersWithoutTerm() {
+        return electedWithoutTerm && !electedWithTerm;
+    }
+
+    /** Returns whether a kernel has read its clock in the steps so far. */
+    public boolean wasClockRead() {
+        return clockWasRead;
+    }
+
+    /** Returns the cluster whose states these are. */
+    public ExploredCluster cluster() {
+        return cluster;
     }
 
     /** Returns the bounds of this state space. */

@@ -71,6 +71,10 @@ final class KernelRunner {
         return steps;
     }
 
+    boolean wasClockRead() {
+        return host.clockWasRead;
+    }
+
     private static Step createStepWithoutEvent(NodeId node, KernelAction action, NodeState before, NodeState after) {
         return new Step(action.kind(), node, null, before, after, List.of(), List.of(), List.of(), List.of(), "", null);
     }

@@ -25,7 +25,8 @@ import java.util.function.Predicate;
  * @param durable the records on the disk, oldest first, keyed by the name of their store
  * @param pending the writes that are not durable yet, oldest first
  * @param tickets the number of writes that the current process has issued; each write has a ticket
- * @param links a bit mask of the peers to which this node believes it is connected
+ * @param links a bit mask of the peers to which this node believes it is connected. The upper half has those
+ *     that were down when the process started, and of which an oracle has yet to tell it
  */
 public record NodeState(
         boolean up,
@@ -103,8 +104,13 @@ public record NodeState(
 
     /** Returns the state after the connection to {@code peer} opened or closed. */
     NodeState afterLinkChange(int peer, boolean connected) {
-        long bits = connected ? links | (1L << peer) : (links & ~(1L << peer));
+        long others = links & ~(1L << peer) & ~unreportedBit(peer);
+        long bits = connected ? others | (1L << peer) : others;
         return new NodeState(up, life, wipes, copies, clock, kernel, timers, durable, pending, tickets, bits);
+    }
+
+    static long unreportedBit(int peer) {
+        return 1L << (Integer.SIZE + peer);
     }
 
     NodeState afterClockJump(long nanos) {

@@ -26,6 +26,7 @@ final class RecordingHost implements Host<Object> {
     final List<Explanation> explanations = new ArrayList<>();
     final TreeSet<String> timers = new TreeSet<>();
     long tickets;
+    boolean clockWasRead;
 
     /**
      * The value that each call of {@link #choose} will return while the next event is handled. At the same index,
@@ -105,6 +106,7 @@ final class RecordingHost implements Host<Object> {
 
     @Override
     public long now() {
+        clockWasRead = true;
         return now;
     }
 

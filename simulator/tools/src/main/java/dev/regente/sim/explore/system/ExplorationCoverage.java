@@ -3,6 +3,7 @@ package dev.regente.sim.explore.system;
 import dev.regente.sim.explore.Bound;
 import dev.regente.sim.explore.Bounds;
 import dev.regente.sim.explore.Network;
+import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
@@ -25,17 +26,10 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
     /** The coverage of a system that has no scenario. */
     static final ExplorationCoverage NONE = new ExplorationCoverage(Expect.Goals.NONE, List.of(), List.of());
 
+    private static final List<String> ABOUT_TERMS = List.of("one-leader-per-term", "tokens-only-grow");
+
     private static final List<String> UNUSED = List.of(
-            "cluster.fixed-resend",
-            "until",
-            "warm-up",
-            "cluster.detector",
-            "network",
-            "clocks",
-            "storage",
-            "faults",
-            "workload",
-            "sweep");
+            "cluster.fixed-resend", "until", "warm-up", "network", "clocks", "storage", "faults", "workload", "sweep");
 
     /**
      * Determines what an exploration within the given bounds covers. Only expectations that satisfy {@code wanted} are
@@ -58,7 +52,10 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
         Expect.Goals all = scenario.expect().at(cluster.safety());
         // If --nodes resizes the cluster, expectations that name a node no longer apply.
         Expect.Goals checked = ExpectationChecks.selectCheckable(
-                all, wanted.and(what -> !resized || what.named().isEmpty()), faultFree);
+                all,
+                wanted.and(what -> !resized || what.named().isEmpty())
+                        .and(what -> !what.name().equals("acks-only-grow") || hasVoters(scenario)),
+                faultFree);
         List<String> unchecked = new ArrayList<>();
         all.always().stream()
                 .filter(what -> !checked.always().contains(what))
@@ -74,6 +71,7 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
         all.leaderAt().forEach(goal -> unchecked.add("expect.leader-at: " + goal));
         all.holdsAt().forEach(goal -> unchecked.add("expect.holds-at: " + goal));
         List<String> unused = new ArrayList<>(UNUSED);
+        unused.addAll(ScenarioCluster.takesDetector(scenario) ? List.of() : List.of("cluster.detector"));
         unused.addAll(cluster.shuffled() ? List.of() : List.of("seed"));
         unused.addAll(resized ? List.of("cluster.ids", "cluster.down", "cluster.starters") : List.of());
         unused.addAll(
@@ -82,5 +80,27 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
                         : List.of());
         return new ExplorationCoverage(
                 checked, List.copyOf(unchecked), ScenarioFormat.findNonDefaultKeys(scenario, unused));
+    }
+
+    private static boolean hasVoters(Scenario scenario) {
+        return ScenarioModelFactory.confirmsLeaders(scenario)
+                && !scenario.cluster().algorithm().equals("database");
+    }
+
+    ExplorationCoverage afterSearch(Scenario scenario, KernelModel searched) {
+        List<Proposition> always = new ArrayList<>();
+        List<String> more = new ArrayList<>(unchecked);
+        for (Proposition what : checked.always()) {
+            if (ABOUT_TERMS.contains(what.name()) && searched.hasOnlyLeadersWithoutTerm()) {
+                more.add("expect.always: " + what + " (no leader had a term)");
+            } else {
+                always.add(what);
+            }
+        }
+        more.addAll(DetectorBounds.listUntriggered(scenario, searched));
+        return new ExplorationCoverage(
+                new Expect.Goals(always, checked.eventually(), List.of(), List.of(), List.of(), List.of()),
+                more,
+                unused);
     }
 }

@@ -44,7 +44,20 @@ public record ExploreTarget(
      * file and as a bundled scenario, in this order.
      */
     public static ExploreTarget find(String name, Bounds bounds) throws IOException {
-        return find(name, bounds, what -> true, UnaryOperator.identity());
+        ExploreTarget target = find(name, bounds, what -> true, UnaryOperator.identity());
+        if (target.model instanceof KernelModel model && model.cluster() instanceof ScenarioCluster cluster) {
+            // Only a new search gets these bounds. A counterexample is replayed within those in its file.
+            Bounds wider = DetectorBounds.allowSuspicions(cluster, target.bounds);
+            return wider.equals(target.bounds) ? target : find(name, wider, what -> true, UnaryOperator.identity());
+        }
+        return target;
+    }
+
+    /** Returns the {@link #coverage} without the checks that, as the search has shown, could not have failed. */
+    public ExplorationCoverage coverageAfterSearch() {
+        return model instanceof KernelModel searched && searched.cluster() instanceof ScenarioCluster cluster
+                ? coverage.afterSearch(cluster.scenario(), searched)
+                : coverage;
     }
 
     private static ExploreTarget find(

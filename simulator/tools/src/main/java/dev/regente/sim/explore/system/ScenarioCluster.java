@@ -18,6 +18,7 @@ import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.StateChecks;
 import dev.regente.sim.explore.system.ElectionStateChecks.Exclusivity;
 import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.Detector;
 import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Proposition;
@@ -39,6 +40,7 @@ final class ScenarioCluster implements ExploredCluster {
     private final boolean connected;
     private final StateChecks checks;
     private final int terms;
+    private final Detector detector;
 
     /**
      * Creates the cluster.
@@ -50,6 +52,7 @@ final class ScenarioCluster implements ExploredCluster {
         this.scenario = scenario;
         this.program = createProgram();
         this.terms = terms;
+        this.detector = takesDetector(scenario) ? scenario.cluster().detector() : Detector.TIMEOUT;
         NodeId first = nodes().get(0);
         List<Program.Part<?>> parts = program.parts(first);
         if (parts.size() != 1) {
@@ -73,6 +76,10 @@ final class ScenarioCluster implements ExploredCluster {
 
     private Program createProgram() {
         return SystemUnderTest.named(scenario.system()).open(scenario).program();
+    }
+
+    Scenario scenario() {
+        return scenario;
     }
 
     /** Returns the name of the only kernel on each node. */
@@ -145,6 +152,16 @@ final class ScenarioCluster implements ExploredCluster {
     @Override
     public boolean reportsConnectionChanges() {
         return connected;
+    }
+
+    @Override
+    public Detector detector() {
+        return detector;
+    }
+
+    /** Returns whether the scenario's kernels use an oracle, if the scenario has one. */
+    static boolean takesDetector(Scenario scenario) {
+        return SystemUnderTest.named(scenario.system()).open(scenario).takesDetector();
     }
 
     @Override
