@@ -115,6 +115,11 @@ record ElectionWithServerSystem(
             }
 
             @Override
+            public Optional<Checker> createChecker(String property) {
+                return election.createChecker(property);
+            }
+
+            @Override
             public void workload(Simulation simulation) {
                 election.workload(simulation);
                 codec.ifPresent(it -> simulation.passThrough(SimulatedCluster.SERVER, it));

@@ -240,6 +240,11 @@ public final class AlgorithmCatalog {
         return ALL;
     }
 
+    /** Returns whether the algorithm is part of the simulator, so that it has terms only if its claims say so. */
+    public static boolean isBuiltIn(SimulatedAlgorithm algorithm) {
+        return algorithm.equals(BULLY) || ALL.contains(algorithm);
+    }
+
     /** Returns whether the cluster runs a built-in algorithm whose messages travel round a ring. */
     public static boolean isRing(Scenario.Cluster cluster) {
         return cluster.algorithm().equals("ring")

@@ -11,6 +11,7 @@ import dev.regente.sim.core.Program;
 import dev.regente.sim.core.World;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Arrays;
 import java.util.Collections;
@@ -79,7 +80,8 @@ public record PaperAlgorithm(
         private final NodeId initialLeader;
 
         PaperProgram(Scenario scenario) {
-            cluster = scenario.cluster();
+            // A kernel may refuse settings that it does not know.
+            cluster = scenario.cluster().withSetting(LibrarySettings.LEGACY_CHECKS, null);
             nodes = ring
                     ? cluster.ids().stream()
                             .filter(id -> !cluster.down().contains(id))

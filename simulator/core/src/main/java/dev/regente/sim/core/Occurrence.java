@@ -233,4 +233,12 @@ public final class Occurrence {
     public List<Explanation> explanations() {
         return explanations;
     }
+
+    /** Returns whether this event is a fault or the end of one, which includes every start of a process. */
+    public boolean isFaultOrRepair() {
+        return switch (kind) {
+            case STARTED, CRASHED, PAUSED, RESUMED, NETWORK, DISK, NODE -> true;
+            default -> false;
+        };
+    }
 }

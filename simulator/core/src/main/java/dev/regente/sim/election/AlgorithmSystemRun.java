@@ -2,6 +2,7 @@ package dev.regente.sim.election;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Notice;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.algorithm.paper.Measured;
 import dev.regente.sim.core.Checker;
@@ -86,7 +87,14 @@ public final class AlgorithmSystemRun implements SystemRun, Checker {
 
     @Override
     public List<Checker> checkers() {
-        return claims.containsKey("one-leader-per-term") ? List.of(this, new ElectionChecks(false)) : List.of(this);
+        return claims.containsKey("one-leader-per-term")
+                ? List.of(this, new ElectionChecks(false, ElectionChecks.OF_NOTICES))
+                : List.of(this);
+    }
+
+    @Override
+    public Optional<Checker> createChecker(String property) {
+        return RequestedNoticeCheck.create(property, !AlgorithmCatalog.isBuiltIn(algorithm));
     }
 
     @Override

@@ -41,7 +41,11 @@ import java.util.TreeSet;
  * </ul>
  */
 public final class ElectionChecks implements Checker {
+    /** The checks that need only the notices {@code Elected} and {@code Revoked}, so that they suit any kernel. */
+    static final Set<String> OF_NOTICES = Set.of("one-leader-per-term", "tokens-only-grow", "paired-notices");
+
     private final boolean leased;
+    private final Set<String> properties;
     private final Map<Long, String> holders = new TreeMap<>();
     private final Map<NodeId, Long> newestTokens = new TreeMap<>();
     private final Map<NodeId, Long> heldTokens = new TreeMap<>();
@@ -56,7 +60,37 @@ public final class ElectionChecks implements Checker {
      * @param leased true for the safety level {@code leased}, false for the level {@code tokens}
      */
     public ElectionChecks(boolean leased) {
+        this(leased, listLibraryChecks(leased, true));
+    }
+
+    /** Creates a checker that reports only the given properties. */
+    ElectionChecks(boolean leased, Set<String> properties) {
         this.leased = leased;
+        this.properties = Set.copyOf(properties);
+    }
+
+    /** Lists the checks of the library's protocol. A voter's kernel checks {@code own-record} itself. */
+    static Set<String> listLibraryChecks(boolean leased, boolean hasVoters) {
+        Set<String> all = new TreeSet<>(OF_NOTICES);
+        all.addAll(List.of("ended-lead-stays-ended", "warned-before-loss"));
+        if (leased) {
+            all.add("one-leader-at-a-time");
+        }
+        if (hasVoters) {
+            all.addAll(List.of("acks-only-grow", "own-record"));
+        }
+        return all;
+    }
+
+    private void report(World world, String property, NodeId node, String detail) {
+        if (properties.contains(property)) {
+            world.violation(property, node, detail);
+        }
+    }
+
+    @Override
+    public Set<String> checkedProperties() {
+        return properties;
     }
 
     @Override
@@ -78,10 +112,10 @@ public final class ElectionChecks implements Checker {
             } else if (notice instanceof ElectionNotice.Revoked revoked) {
                 Long was = heldTokens.remove(node);
                 if (was == null || was != revoked.token()) {
-                    world.violation("paired-notices", node, "revoked " + revoked.token() + " after elected " + was);
+                    report(world, "paired-notices", node, "revoked " + revoked.token() + " after elected " + was);
                 }
                 if (revoked.reason() == ElectionNotice.Reason.QUORUM_LOST && !warned.contains(node)) {
-                    world.violation("warned-before-loss", node, "lost " + revoked.token() + " without a warning");
+                    report(world, "warned-before-loss", node, "lost " + revoked.token() + " without a warning");
                 }
             } else if (notice instanceof ElectionNotice.AtRisk) {
                 warned.add(node);
@@ -108,22 +142,25 @@ public final class ElectionChecks implements Checker {
         long now = world.localNanos(node, world.now());
         boolean wasOver = before != null && before.token() == lease.token() && now - before.untilNanos() >= 0;
         if (wasOver && lease.untilNanos() - now > 0 && isLeaderNow(node, world)) {
-            world.violation("ended-lead-stays-ended", node, "token " + lease.token() + " is valid again");
+            report(world, "ended-lead-stays-ended", node, "token " + lease.token() + " is valid again");
         }
     }
 
     private void checkAck(NodeId node, long term, World world) {
         Long before = ackedTerms.put(node, term);
         if (before != null && term < before) {
-            world.violation("acks-only-grow", node, "acknowledged term " + term + " after " + before);
+            report(world, "acks-only-grow", node, "acknowledged term " + term + " after " + before);
         }
     }
 
     private void checkElected(NodeId node, long token, World world) {
         Long before = heldTokens.put(node, token);
         if (before != null) {
-            world.violation(
-                    "paired-notices", node, "elected with token " + token + " while it still holds token " + before);
+            report(
+                    world,
+                    "paired-notices",
+                    node,
+                    "elected with token " + token + " while it still holds token " + before);
         }
         if (token == 0) {
             return; // an algorithm without terms always reports the token 0, so there is nothing to check
@@ -131,15 +168,15 @@ public final class ElectionChecks implements Checker {
         String holder = node + " (its process no. " + world.incarnation(node) + ")";
         String other = holders.putIfAbsent(token, holder);
         if (other != null && !other.equals(holder)) {
-            world.violation("one-leader-per-term", node, "term " + token + " is held by " + holder + " and " + other);
+            report(world, "one-leader-per-term", node, "term " + token + " is held by " + holder + " and " + other);
         }
         long last = newestTokens.getOrDefault(node, 0L);
         if (token <= last) {
-            world.violation("tokens-only-grow", node, "token " + token + " after " + last);
+            report(world, "tokens-only-grow", node, "token " + token + " after " + last);
         }
         newestTokens.put(node, token);
         if (leased && token <= newestOfAll) {
-            world.violation("tokens-only-grow", node, "token " + token + " after " + newestOfAll + " elsewhere");
+            report(world, "tokens-only-grow", node, "token " + token + " after " + newestOfAll + " elsewhere");
         }
         newestOfAll = Math.max(newestOfAll, token);
     }
@@ -150,7 +187,7 @@ public final class ElectionChecks implements Checker {
         }
         for (NodeId other : world.nodes()) {
             if (!other.equals(node) && isLeaderNow(other, world)) {
-                world.violation("one-leader-at-a-time", node, node + " and " + other + " both lead");
+                report(world, "one-leader-at-a-time", node, node + " and " + other + " both lead");
             }
         }
     }

@@ -16,6 +16,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
+import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
@@ -146,7 +147,10 @@ final class ElectionLibrarySystemRun implements SystemRun {
         DisturbanceTracker disturbances = new DisturbanceTracker();
         long bound = ElectionSystem.agreementBoundNanos(scenario);
         if (hasRegister) {
-            return List.of(disturbances, new ElectionChecks(leased), new LeaderWithinBoundCheck(disturbances, bound));
+            return List.of(
+                    disturbances,
+                    new ElectionChecks(leased, ElectionChecks.listLibraryChecks(leased, false)),
+                    new LeaderWithinBoundCheck(disturbances, bound));
         }
         if (!hasFixedMembers) {
             return List.of(new ElectionChecks(leased), new SplitBrainCheck(bound));
@@ -166,11 +170,24 @@ final class ElectionLibrarySystemRun implements SystemRun {
      * before the run, because the user of an interactive run can change the members at any time.
      */
     private Checker disableOnMembershipChange(Checker checker) {
-        return (occurrence, world) -> {
-            if (hasFixedMembers) {
-                checker.after(occurrence, world);
+        return new Checker() {
+            @Override
+            public void after(Occurrence occurrence, World world) {
+                if (hasFixedMembers) {
+                    checker.after(occurrence, world);
+                }
+            }
+
+            @Override
+            public Set<String> checkedProperties() {
+                return hasFixedMembers ? checker.checkedProperties() : Set.of();
             }
         };
+    }
+
+    @Override
+    public Optional<Checker> createChecker(String property) {
+        return RequestedNoticeCheck.create(property, safety != SafetyLevel.CLASSIC);
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import java.util.Set;
 
 /**
  * Checks the property {@code followed-within-bound} (rule R12 in {@code docs/internals/protocol/confirmation.md}). Once
@@ -26,6 +27,11 @@ final class FollowedWithinBoundCheck implements Checker {
     FollowedWithinBoundCheck(DisturbanceTracker disturbances, long boundNanos) {
         this.disturbances = disturbances;
         this.boundNanos = boundNanos;
+    }
+
+    @Override
+    public Set<String> checkedProperties() {
+        return Set.of("followed-within-bound");
     }
 
     @Override

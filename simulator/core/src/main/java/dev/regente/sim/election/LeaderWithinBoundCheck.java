@@ -4,6 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import java.util.Set;
 
 /**
  * Checks the liveness property {@code leader-within-bound} (guarantee L1 in {@code docs/concepts/guarantees.md}): if an
@@ -22,6 +23,11 @@ public final class LeaderWithinBoundCheck implements Checker {
     LeaderWithinBoundCheck(DisturbanceTracker disturbances, long boundNanos) {
         this.disturbances = disturbances;
         this.boundNanos = boundNanos;
+    }
+
+    @Override
+    public Set<String> checkedProperties() {
+        return Set.of("leader-within-bound");
     }
 
     @Override

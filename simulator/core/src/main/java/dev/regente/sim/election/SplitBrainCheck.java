@@ -7,6 +7,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Checks the property {@code one-leader-once-connected} (rule R15 in {@code docs/internals/protocol/confirmation.md}):
@@ -23,6 +24,11 @@ final class SplitBrainCheck implements Checker {
 
     SplitBrainCheck(long boundNanos) {
         this.boundNanos = boundNanos;
+    }
+
+    @Override
+    public Set<String> checkedProperties() {
+        return Set.of("one-leader-once-connected");
     }
 
     @Override

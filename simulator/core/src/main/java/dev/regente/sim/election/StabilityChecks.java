@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Checks that the election is stable while nothing disturbs it. A disturbance is a fault, a restart or a request by the
@@ -89,6 +90,18 @@ public final class StabilityChecks implements Checker {
     /** Returns the highest term in which any node has voted. */
     long highestTerm() {
         return highestTerm;
+    }
+
+    @Override
+    public Set<String> checkedProperties() {
+        Set<String> checked = new TreeSet<>(Set.of("no-votes-when-cut-off"));
+        if (timely) {
+            checked.addAll(List.of("terms-bounded", "leader-changes-bounded"));
+        }
+        if (timely && leased) {
+            checked.add("undisturbed-lead");
+        }
+        return checked;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.Expect;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -21,6 +22,23 @@ import java.util.function.Predicate;
  */
 public final class Expectations implements Checker {
     private static final long NEVER = Long.MAX_VALUE;
+
+    /** The states that say that the cluster works. */
+    private static final Set<String> HEALTHY =
+            Set.of("agreed-leader", "leads", "follows", "one-view", "up", "no-stale-writes");
+
+    /** The states whose negation says that the cluster works. */
+    private static final Set<String> UNHEALTHY = Set.of(
+            "no-leader",
+            "leaderless",
+            "two-self-styled-leaders",
+            "conflicting-views",
+            "disagree",
+            "dead-leader-followed",
+            "suspects",
+            "lead-without-term",
+            "lead-without-end",
+            "stale-write-accepted");
 
     /**
      * The result of one expectation.
@@ -42,11 +60,11 @@ public final class Expectations implements Checker {
         abstract void check(World world);
 
         /**
-         * Called when a process has started. Nodes that restart at the same instant are started one after the other.
-         * In between, {@code agreed-leader} can be true by accident: the nodes that disagree are not running yet. So an
-         * expectation of {@code agreed-leader} that was met at this same instant is reset to unmet.
+         * Called before {@link #check} if the event is a fault or a start. The faults of one instant are applied one
+         * after the other, and in between {@code agreed-leader} can be true by accident: the nodes that disagree are
+         * not running yet, or the leader has not crashed yet. So what was met at this same instant must be met again.
          */
-        void onProcessStarted(long nanos) {}
+        void onFault(Occurrence fault) {}
 
         /** Returns whether the expectation is met if the run ends now. */
         boolean isMetAtEnd(World world) {
@@ -65,6 +83,7 @@ public final class Expectations implements Checker {
     private final PropositionEvaluator propositions;
     private final LongSupplier lastFaultEnd;
     private final long untilNanos;
+    private final boolean legacy;
     private final List<Expectation> all = new ArrayList<>();
     private final List<Expectation> watched = new ArrayList<>();
     private final Set<String> names = new TreeSet<>();
@@ -80,13 +99,18 @@ public final class Expectations implements Checker {
         this.propositions = propositions;
         this.lastFaultEnd = lastFaultEnd;
         this.untilNanos = scenario.untilNanos();
+        this.legacy = LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_CHECKS);
         Expect.Goals goals = scenario.expect().at(scenario.cluster().safety());
         goals.always().forEach(what -> {
             names.add(what.name());
             add(new Always(what));
         });
         goals.sometimes().forEach(what -> add(new Sometimes(what)));
-        goals.eventually().forEach(each -> add(new Eventually(each)));
+        goals.eventually()
+                .forEach(each -> add(
+                        saysClusterWorks(each.what())
+                                ? new Recovers(each, scenario.cluster().initialLeader() != null)
+                                : new Eventually(each)));
         goals.leadsTo().forEach(each -> add(new LeadsTo(each)));
         goals.leaderAt()
                 .forEach(each -> all.add(new HoldsAtTime(each.toString(), each.atNanos(), world -> {
@@ -96,6 +120,15 @@ public final class Expectations implements Checker {
         goals.holdsAt()
                 .forEach(each -> all.add(new HoldsAtTime(
                         each.toString(), each.atNanos(), world -> propositions.holds(each.what(), world))));
+    }
+
+    /** Returns whether the property says that the cluster works. Up to release 0.7, none was treated that way. */
+    private boolean saysClusterWorks(Proposition what) {
+        return !legacy && (what.isCheck() || (what.negated() ? UNHEALTHY : HEALTHY).contains(what.name()));
+    }
+
+    private static boolean startUndoesAgreement(Occurrence fault, Proposition what) {
+        return fault.kind() == Occurrence.Kind.STARTED && what.name().equals("agreed-leader");
     }
 
     private void add(Expectation each) {
@@ -120,8 +153,8 @@ public final class Expectations implements Checker {
     @Override
     public void after(Occurrence o, World world) {
         for (int i = 0; i < watched.size(); i++) {
-            if (o.kind() == Occurrence.Kind.STARTED) {
-                watched.get(i).onProcessStarted(world.now());
+            if (o.isFaultOrRepair()) {
+                watched.get(i).onFault(o);
             }
             if (watched.get(i).held == null) {
                 watched.get(i).check(world);
@@ -169,7 +202,8 @@ public final class Expectations implements Checker {
 
         @Override
         boolean isMetAtEnd(World world) {
-            return true;
+            // A lease can run out, and a late write can arrive, after the last event.
+            return legacy || !propositions.canEvaluate(what, world) || propositions.holds(what, world);
         }
     }
 
@@ -191,16 +225,17 @@ public final class Expectations implements Checker {
         }
 
         @Override
-        void onProcessStarted(long nanos) {
-            if (heldAt == nanos && what.name().equals("agreed-leader") && !what.negated()) {
+        void onFault(Occurrence fault) {
+            if (heldAt == fault.atNanos()
+                    && (saysClusterWorks(what) || (startUndoesAgreement(fault, what) && !what.negated()))) {
                 held = null;
             }
         }
     }
 
     /**
-     * Expects a condition to become true within a time limit after the last fault. Each new fault restarts the time
-     * limit, and the condition must then be true again after that fault, even if it was true before.
+     * Expects a passing state, such as two leaders, at some moment within a time limit after the last fault. Each new
+     * fault restarts the time limit.
      */
     private final class Eventually extends Expectation {
         private final Expect.Eventually goal;
@@ -225,8 +260,8 @@ public final class Expectations implements Checker {
         }
 
         @Override
-        void onProcessStarted(long nanos) {
-            if (reachedAfter == nanos && goal.what().name().equals("agreed-leader")) {
+        void onFault(Occurrence fault) {
+            if (reachedAfter == fault.atNanos() && startUndoesAgreement(fault, goal.what())) {
                 reachedAfter = NEVER;
             }
         }
@@ -244,10 +279,77 @@ public final class Expectations implements Checker {
         }
     }
 
+    /**
+     * Expects that the cluster works within a time limit after the last fault. The nodes need time to notice a fault, so
+     * a state from before it proves nothing. The condition must either become true after the fault, or be true at the
+     * deadline or at the earlier end of the run.
+     */
+    private final class Recovers extends Expectation {
+        private final Expect.Eventually goal;
+        private boolean wasTrue;
+        private long reachedAfter = NEVER;
+        private boolean trueAtDeadline;
+        private boolean late;
+
+        Recovers(Expect.Eventually goal, boolean beginsAgreed) {
+            super(goal.toString());
+            this.goal = goal;
+            this.wasTrue = beginsAgreed;
+        }
+
+        @Override
+        void onFault(Occurrence fault) {
+            if (fault.atNanos() == lastFaultEnd.getAsLong()) {
+                reachedAfter = NEVER;
+                // If the nodes that disagree crash, the agreement of the others is not new.
+                wasTrue |= fault.kind() != Occurrence.Kind.STARTED;
+            }
+        }
+
+        @Override
+        void check(World world) {
+            if (!propositions.canEvaluate(goal.what(), world)) {
+                return;
+            }
+            long faultEnd = lastFaultEnd.getAsLong();
+            long deadline = faultEnd + goal.withinNanos();
+            boolean isTrue = propositions.holds(goal.what(), world);
+            late = world.now() > deadline;
+            if (!late) {
+                trueAtDeadline = propositions.willHold(goal.what(), world, deadline);
+                if (isTrue && !wasTrue && world.now() >= faultEnd) {
+                    reachedAfter = faultEnd;
+                }
+            }
+            wasTrue = isTrue;
+        }
+
+        @Override
+        boolean isMetAtEnd(World world) {
+            long faultEnd = lastFaultEnd.getAsLong();
+            if (reachedAfter == faultEnd) {
+                return true;
+            }
+            return world.now() > faultEnd + goal.withinNanos()
+                    ? trueAtDeadline
+                    : world.now() >= faultEnd && propositions.holds(goal.what(), world);
+        }
+
+        @Override
+        boolean canStillBeMet() {
+            return !late;
+        }
+    }
+
     /** Expects that whenever one condition is true, a second condition becomes true within a time limit. */
     private final class LeadsTo extends Expectation {
         private final Expect.LeadsTo goal;
         private long since = NEVER;
+
+        /** The instant at which a wait last ended, and the beginning of that wait. */
+        private long metAt = NEVER;
+
+        private long metSince;
 
         LeadsTo(Expect.LeadsTo goal) {
             super(goal.toString());
@@ -259,9 +361,20 @@ public final class Expectations implements Checker {
             if (since != NEVER && world.now() > since + goal.withinNanos()) {
                 held = false;
             } else if (isTrue(goal.to(), world)) {
+                if (metAt != world.now() && (since != NEVER || isTrue(goal.from(), world))) {
+                    metAt = world.now();
+                    metSince = Math.min(since, metAt);
+                }
                 since = NEVER;
             } else if (since == NEVER && isTrue(goal.from(), world)) {
                 since = world.now();
+            }
+        }
+
+        @Override
+        void onFault(Occurrence fault) {
+            if (metAt == fault.atNanos() && saysClusterWorks(goal.to())) {
+                since = metSince;
             }
         }
 

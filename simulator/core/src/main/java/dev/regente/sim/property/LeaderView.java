@@ -179,10 +179,15 @@ public final class LeaderView implements Checker {
 
     /** Returns whether the given node, running or paused, currently considers itself the leader by its own clock. */
     public boolean leads(NodeId node, World world) {
+        return leads(node, world, world.now());
+    }
+
+    /** Returns whether the node will lead at {@code nanos}, if nothing happens until then. */
+    boolean leads(NodeId node, World world, long nanos) {
         PublishedView view = views.get(node);
         return view != null
                 && view.elected
-                && (view.untilNanos == NO_END || world.localNanos(node, world.now()) < view.untilNanos);
+                && (view.untilNanos == NO_END || world.localNanos(node, nanos) < view.untilNanos);
     }
 
     /** Returns whether {@code node} is the leader and has published no expiry time for its lease. */
@@ -218,9 +223,13 @@ public final class LeaderView implements Checker {
 
     /** Returns the nodes that currently consider themselves the leader, sorted by id. */
     public List<NodeId> leaders(World world) {
+        return leaders(world, world.now());
+    }
+
+    List<NodeId> leaders(World world, long nanos) {
         List<NodeId> leaders = new ArrayList<>();
         for (NodeId node : electedNodes) {
-            if (leads(node, world)) {
+            if (leads(node, world, nanos)) {
                 leaders.add(node);
             }
         }

@@ -69,7 +69,12 @@ public final class PropositionEvaluator implements Checker {
 
     /** Returns whether a proposition is true now. A proposition about an event is true if the last event matches it. */
     public boolean holds(Proposition what, World world) {
-        return evaluate(what, world) != what.negated();
+        return willHold(what, world, world.now());
+    }
+
+    /** Returns whether a proposition will be true at {@code nanos} if no event happens until then, while leases run out. */
+    boolean willHold(Proposition what, World world, long nanos) {
+        return evaluate(what, world, nanos) != what.negated();
     }
 
     /**
@@ -81,22 +86,22 @@ public final class PropositionEvaluator implements Checker {
         return !view.areNodesStillStarting(world) || what.isCheck() || ABOUT_EVENTS.contains(what.name());
     }
 
-    private boolean evaluate(Proposition what, World world) {
+    private boolean evaluate(Proposition what, World world, long nanos) {
         return switch (what.name()) {
-            case "leads" -> view.leads(what.node(0), world);
+            case "leads" -> view.leads(what.node(0), world, nanos);
             case "follows" -> what.node(1).equals(view.follows(what.node(0)));
             case "disagree" ->
                 what.node(1).equals(view.follows(what.node(0))) && what.node(3).equals(view.follows(what.node(2)));
             case "leaderless" -> world.isUp(what.node(0)) && view.follows(what.node(0)) == null;
             case "up" -> world.isUp(what.node(0));
-            case "agreed-leader" -> isAgreedLeader(what.node(0), world);
-            case "no-leader" -> view.leaders(world).isEmpty();
+            case "agreed-leader" -> isAgreedLeader(what.node(0), world, nanos);
+            case "no-leader" -> view.leaders(world, nanos).isEmpty();
             case "two-self-styled-leaders" ->
-                view.electedNodes().size() > 1 && view.leaders(world).size() > 1;
+                view.electedNodes().size() > 1 && view.leaders(world, nanos).size() > 1;
             case "conflicting-views" -> view.hasConflict();
             case "dead-leader-followed" -> view.isDeadLeaderFollowed();
-            case "lead-without-term" -> view.leaders(world).stream().anyMatch(node -> view.token(node) == 0);
-            case "lead-without-end" -> view.leaders(world).stream().anyMatch(view::leadsWithoutLeaseExpiry);
+            case "lead-without-term" -> view.leaders(world, nanos).stream().anyMatch(node -> view.token(node) == 0);
+            case "lead-without-end" -> view.leaders(world, nanos).stream().anyMatch(view::leadsWithoutLeaseExpiry);
             case "suspects" -> suspicions.suspects(what.node(0), what.node(1));
             case "suspicions" -> suspicions.countSuspicionsOf(what.node(0)) >= what.count(1);
             case "leader-changes" -> view.elections() >= what.count(0);
@@ -118,9 +123,9 @@ public final class PropositionEvaluator implements Checker {
                 : sent.getOrDefault(type, 0L);
     }
 
-    private boolean isAgreedLeader(NodeId node, World world) {
+    private boolean isAgreedLeader(NodeId node, World world, long nanos) {
         NodeId agreed = view.agreedLeader(world);
-        return agreed != null && (node == null || node.equals(agreed));
+        return agreed != null && view.leads(agreed, world, nanos) && (node == null || node.equals(agreed));
     }
 
     private boolean matchesEvent(Proposition what, Occurrence o) {

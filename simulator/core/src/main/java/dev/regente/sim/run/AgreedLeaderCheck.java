@@ -12,35 +12,48 @@ import java.util.function.LongSupplier;
  * Checks the liveness property {@code agreed-leader} (guarantee L1 in {@code docs/concepts/guarantees.md}): within a
  * time bound after the last fault, all running nodes agree on one leader. Nothing is required if no majority is
  * running, if a link between two running nodes stays cut, or if the run ends before the bound has passed.
+ *
+ * <p>An agreement from before the last fault counts only if it lasts for the bound. If it ends earlier, the bound begins
+ * again, because a lost message or a leadership transfer may have ended it just before the deadline.
  */
 final class AgreedLeaderCheck implements Checker {
     private final LeaderView view;
-    private final LongSupplier lastFaultEnd;
+    private final FaultScheduler faults;
     private final LongSupplier bound;
+    private final boolean legacy;
     private long agreedAfter = -1;
     private boolean decided;
+    private boolean wasAgreed;
+    private long lastAgreedNanos;
 
-    AgreedLeaderCheck(LeaderView view, LongSupplier lastFaultEnd, LongSupplier bound) {
+    /** @param legacy whether an agreement from before the last fault counts at once, as up to release 0.7 */
+    AgreedLeaderCheck(LeaderView view, FaultScheduler faults, LongSupplier bound, boolean legacy) {
+        this.legacy = legacy;
         this.view = view;
-        this.lastFaultEnd = lastFaultEnd;
+        this.faults = faults;
         this.bound = bound;
     }
 
     @Override
     public void after(Occurrence o, World world) {
-        long faultEnd = lastFaultEnd.getAsLong();
+        long faultEnd = faults.lastFaultEndNanos();
         long boundNanos = bound.getAsLong();
-        if (o.kind() == Occurrence.Kind.STARTED && world.now() == agreedAfter) {
-            // A node has started at the very instant at which agreement was recorded, as when a restart ends the last
-            // fault. That agreement did not include the new process, so it must be reached again.
+        boolean agreed = view.agreedLeader(world) != null;
+        boolean isNew = agreed && !wasAgreed && !o.isFaultOrRepair();
+        wasAgreed = agreed;
+        if (world.now() == agreedAfter && (legacy ? o.kind() == Occurrence.Kind.STARTED : o.isFaultOrRepair())) {
+            // The agreement was reached at this very instant, but before its last fault or restart.
             agreedAfter = -1;
         }
         if (boundNanos == 0 || decided || world.now() < faultEnd || agreedAfter == faultEnd) {
             return;
         }
-        if (view.agreedLeader(world) != null) {
+        // Nothing guarantees that nodes which stay slow keep their leader.
+        if (agreed && (legacy || faults.hasLastingImpairment() || isNew || world.now() > faultEnd + boundNanos)) {
             agreedAfter = faultEnd;
-        } else if (world.now() > faultEnd + boundNanos) {
+        } else if (agreed) {
+            lastAgreedNanos = world.now();
+        } else if (world.now() > Math.max(faultEnd, lastAgreedNanos) + boundNanos) {
             decided = true;
             if (canAgree(world)) {
                 world.violation(

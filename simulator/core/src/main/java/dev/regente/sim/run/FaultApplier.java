@@ -29,6 +29,8 @@ final class FaultApplier {
     private final MessageFaultInterceptor messages;
     private final LostDiskTracker lostDisks;
     private int healCount;
+    private boolean hasLastingImpairment;
+    private long lastStartNanos = -1;
 
     /**
      * Creates an instance for one run.
@@ -50,6 +52,7 @@ final class FaultApplier {
      * @return null if the fault took effect; otherwise a text that explains why it affected no node
      */
     String apply(Fault fault, Choices.Stream choices) {
+        lastStartNanos = simulation.now();
         if (fault.target() == null) {
             applyToLinks(fault);
             return null;
@@ -73,6 +76,14 @@ final class FaultApplier {
             applyToRunningNodes(fault, nodes);
         }
         return missed;
+    }
+
+    boolean hasLastingImpairment() {
+        return hasLastingImpairment;
+    }
+
+    long lastStartNanos() {
+        return lastStartNanos;
     }
 
     private String explainMissingTarget(Target target, boolean ofDownNodes) {
@@ -136,6 +147,7 @@ final class FaultApplier {
             assumptions.markBroken(Assumption.ONE_STARTER, "a node starts another election");
             nodes.forEach(id -> simulation.deliverRequestNow(id, LeaderView.PART, new ClassicRing.Start()));
         } else if (fault instanceof Fault.FailDisk) {
+            hasLastingImpairment = true;
             nodes.forEach(simulation::failDisk);
         } else if (fault instanceof Fault.DeleteRecord) {
             nodes.forEach(id -> system.deleteRecord(simulation, id));
@@ -143,6 +155,7 @@ final class FaultApplier {
     }
 
     private void slowDownTemporarily(List<NodeId> nodes, long byNanos, long lasting, BiConsumer<NodeId, Long> change) {
+        hasLastingImpairment |= lasting == 0;
         nodes.forEach(id -> change.accept(id, byNanos));
         scheduleAfter(lasting, () -> nodes.forEach(id -> change.accept(id, 0L)));
     }

@@ -94,6 +94,16 @@ final class FaultScheduler implements Checker {
         return lastFaultNanos;
     }
 
+    /** Returns the virtual time at which the latest fault so far began; negative before the first one. */
+    long lastFaultStartNanos() {
+        return effects.lastStartNanos();
+    }
+
+    /** Returns whether a node or disk was made slow or faulty with no time set for its repair. */
+    boolean hasLastingImpairment() {
+        return effects.hasLastingImpairment();
+    }
+
     void schedule(List<Fault> faults) {
         if (faults.stream().anyMatch(FaultScheduler::restoresDisks)) {
             simulation.keepDiskHistory();

@@ -6,17 +6,25 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Checks that no two nodes are the leader at the same time. This is the safety property {@code one-leader-at-a-time}
  * (guarantee S2 in {@code docs/concepts/guarantees.md}). Each split brain is reported only once, when it begins.
  */
 final class OneLeaderCheck implements Checker {
+    static final String PROPERTY = "one-leader-at-a-time";
+
     private final LeaderView view;
     private boolean violated;
 
     OneLeaderCheck(LeaderView view) {
         this.view = view;
+    }
+
+    @Override
+    public Set<String> checkedProperties() {
+        return Set.of(PROPERTY);
     }
 
     @Override
@@ -27,7 +35,7 @@ final class OneLeaderCheck implements Checker {
         }
         List<NodeId> leaders = view.leaders(world);
         if (leaders.size() > 1 && !violated) {
-            world.violation("one-leader-at-a-time", o.node(), leaders + " all lead");
+            world.violation(PROPERTY, o.node(), leaders + " all lead");
         }
         violated = leaders.size() > 1;
     }

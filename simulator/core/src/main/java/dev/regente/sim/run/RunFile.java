@@ -19,7 +19,7 @@ import java.util.zip.CRC32;
  * line feed, and form these sections:
  *
  * <ul>
- * <li>{@code regente-run 5}: the version of the format
+ * <li>{@code regente-run 6}: the version of the format
  * <li>{@code regente}: optional; the version of the program that recorded the run
  * <li>{@code jdk}, {@code system}: the Java version that recorded the run, and the name of the simulated system
  * <li>{@code digest}, {@code fingerprint}: the SHA-256 of the scenario, and the hash of the whole run
@@ -47,6 +47,7 @@ import java.util.zip.CRC32;
  * replicated log resends entries after fixed times. A ring of more than 100 nodes gets an event for each connection
  * that opens, and the scenario option {@code cluster.legacy-textbook} applies.
  * <li>In formats 1 to 4, {@code cluster.legacy-textbook} applies to a user's own kernel.
+ * <li>In formats 1 to 5, the setting {@code legacy-checks} applies.
  * </ul>
  *
  * @param violation the first violation as text; {@code none} if the run passed
@@ -67,7 +68,7 @@ public record RunFile(
     /** The text with which every {@code .run} file begins; the version of the format follows it. */
     public static final String NAME = "regente-run ";
 
-    private static final String NEWEST = NAME + "5";
+    private static final String NEWEST = NAME + "6";
     /** The message for a file that is not a recorded run. */
     public static final String NOT_A_RUN = "this is not a recorded run: the first line is not \"" + NEWEST + "\"";
 
@@ -155,7 +156,7 @@ public record RunFile(
         if (program != null) {
             out.append("regente ").append(program).append('\n');
         }
-        Scenario written = adjustScenarioForFormat(adjustRingForFormat(scenario, format, false), format, false);
+        Scenario written = adjustScenarioForFormat(adjustSettingsForFormat(scenario, format, false), format, false);
         out.append("jdk ").append(jdk).append('\n');
         out.append("system ").append(scenario.system()).append('\n');
         out.append("digest ").append(written.digest()).append('\n');
@@ -196,6 +197,9 @@ public record RunFile(
      * from an earlier release stays the same when it is read and written again.
      */
     private int oldestSufficientFormat() {
+        if (!LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_CHECKS)) {
+            return 6;
+        }
         if (hasOwnKernel(scenario) && scenario.cluster().hasTextbookRules()) {
             return 5;
         }
@@ -247,12 +251,14 @@ public record RunFile(
                 : result.with(result.network().withCloseOvertaking(implied), result.clocks(), result.storage());
     }
 
-    /** Adjusts the limit on the copies of a ring's message, like {@link #adjustScenarioForFormat}. */
-    private static Scenario adjustRingForFormat(Scenario scenario, int format, boolean implied) {
-        return format > 4 || !LibrarySettings.usesClassicRing(scenario.cluster())
-                ? scenario
-                : scenario.with(
-                        scenario.cluster().withSetting(LibrarySettings.UNLIMITED_COPIES, implied ? "true" : null));
+    /** Adjusts the entries of {@code cluster.settings}, like {@link #adjustScenarioForFormat}. */
+    private static Scenario adjustSettingsForFormat(Scenario scenario, int format, boolean implied) {
+        String value = implied ? "true" : null;
+        Scenario.Cluster cluster = scenario.cluster();
+        if (format <= 4 && LibrarySettings.usesClassicRing(cluster)) {
+            cluster = cluster.withSetting(LibrarySettings.UNLIMITED_COPIES, value);
+        }
+        return format <= 5 ? scenario.with(cluster.withSetting(LibrarySettings.LEGACY_CHECKS, value)) : scenario;
     }
 
     /** Returns the lines of a text that ends in a line feed. */
@@ -295,7 +301,7 @@ public record RunFile(
     public static RunFile parse(String given) {
         String text = given.replace("\r\n", "\n");
         String first = text.split("\n", 2)[0];
-        if (!first.matches(NAME + "[1-5]")) {
+        if (!first.matches(NAME + "[1-6]")) {
             throw new IllegalArgumentException(
                     first.startsWith(NAME)
                             ? "this run was recorded by another version of Regente, in the format \"" + first
@@ -339,7 +345,7 @@ public record RunFile(
         int size = lines.readNumber("choices");
         byte[] packed = Base64.getDecoder().decode(String.join("", lines.readRemainingLines()));
         return new RunFile(
-                adjustScenarioForFormat(adjustRingForFormat(scenario, format, true), format, true),
+                adjustScenarioForFormat(adjustSettingsForFormat(scenario, format, true), format, true),
                 decodeChoices(labels, size, packed),
                 fingerprint,
                 violation,

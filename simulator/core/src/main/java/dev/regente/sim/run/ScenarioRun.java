@@ -4,6 +4,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Fingerprint;
 import dev.regente.sim.core.HandlerObserver;
+import dev.regente.sim.core.Judge;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.Traffic;
@@ -15,13 +16,16 @@ import dev.regente.sim.property.FailoverMetrics;
 import dev.regente.sim.property.GuaranteeViolationPolicy;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.property.PropositionEvaluator;
+import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,7 +38,8 @@ import java.util.function.Supplier;
  * simulated software ({@link SystemUnderTest}).
  */
 public final class ScenarioRun {
-    private static final String REGISTER = "register";
+    static final String REGISTER = "register";
+    private static final String UNCHECKED = "unchecked";
     private static final long EVENTS_PER_NODE_AND_SECOND = 10_000;
     private final SystemUnderTest system;
     private final Scenario scenario;
@@ -88,6 +93,13 @@ public final class ScenarioRun {
             return violations.isEmpty() && expectations.stream().allMatch(Expectations.Result::held);
         }
 
+        /** Returns the expectations that nothing checked, which only a replay can have. They are not listed as met. */
+        public List<String> unchecked() {
+            return report.get(UNCHECKED) instanceof List<?> texts
+                    ? texts.stream().map(String::valueOf).toList()
+                    : List.of();
+        }
+
         /** Returns the first violation or missed expectation, in one line; "none" if there was none. */
         public String firstFailure() {
             if (!violations.isEmpty()) {
@@ -112,6 +124,20 @@ public final class ScenarioRun {
      */
     public SystemRun open() {
         return system.open(scenario);
+    }
+
+    /**
+     * Makes sure, without a run, that each check which the scenario names can be installed.
+     *
+     * @throws ScenarioException if a check does not apply to the system; the message says what it needs
+     */
+    public void requireChecks() {
+        new InstalledChecks(scenario, open(), new LeaderView()).requireAll();
+    }
+
+    /** Returns the expectations that a replay or an interactive run of the scenario does not check. */
+    public List<String> listUnchecked() {
+        return new InstalledChecks(scenario, open(), new LeaderView()).listUnchecked();
     }
 
     /** Runs with the scenario's seed, up to the first violation. */
@@ -146,12 +172,15 @@ public final class ScenarioRun {
      * @param mostEvents the event limit; a run with more events ends with the violation {@code event-limit}
      */
     public Outcome run(Choices choices, List<? extends Checker> more, long mostEvents) {
-        return run(new PreparedRun(choices, true), List.of(), more, mostEvents);
+        PreparedRun run = new PreparedRun(choices, true);
+        run.checks.requireAll();
+        return run(run, List.of(), more, mostEvents);
     }
 
     /**
      * Runs with the given choices, and applies the manual steps {@code moves} in their order. The checkers in {@code
-     * more} are called after all others.
+     * more} are called after all others. This repeats an earlier run, so a check that does not apply is not refused,
+     * but listed in {@link Outcome#unchecked}.
      */
     public Outcome run(Choices choices, List<Move> moves, List<? extends Checker> more) {
         return run(new PreparedRun(choices, true), moves, more, Long.MAX_VALUE);
@@ -165,6 +194,7 @@ public final class ScenarioRun {
      */
     public Outcome runWithFaultInjector(Consumer<LiveFaultInjector> setUp) {
         PreparedRun run = new PreparedRun(Choices.unrecorded(scenario.seed()), false);
+        run.checks.requireAll();
         setUp.accept(new LiveFaultInjector(
                 run.simulation,
                 () -> run.systemRun.leader(run.simulation),
@@ -197,6 +227,11 @@ public final class ScenarioRun {
         Map<String, Object> report = new TreeMap<>(run.systemRun.report(simulation));
         if (run.systemRun.claims().isPresent()) {
             report.putAll(run.failOver.buildReport());
+            report.putAll(run.majorityLeader.buildReport(simulation));
+        }
+        List<String> unchecked = run.checks.listUnchecked();
+        if (!unchecked.isEmpty()) {
+            report.put(UNCHECKED, unchecked);
         }
         if (run.register != null) {
             report.putAll(run.register.buildReport(simulation));
@@ -211,7 +246,7 @@ public final class ScenarioRun {
                 simulation.traffic(),
                 purposes,
                 report,
-                run.expectations.results(simulation),
+                run.listResults(),
                 simulation.violations().isEmpty()
                         ? run.scheduledFaults.findMissedFaults(scenario.untilNanos())
                         : List.of(),
@@ -256,7 +291,7 @@ public final class ScenarioRun {
      */
     public Begun begin(Choices choices, boolean hashed) {
         PreparedRun run = new PreparedRun(choices, hashed);
-        return new Begun(run.simulation, run.systemRun, () -> run.expectations.results(run.simulation));
+        return new Begun(run.simulation, run.systemRun, run::listResults);
     }
 
     /** The parts of one run, set up but not started. */
@@ -269,6 +304,8 @@ public final class ScenarioRun {
         final FaultScheduler scheduledFaults;
         final Assumptions assumptions = new Assumptions(scenario);
         final Expectations expectations;
+        final InstalledChecks checks;
+        final MajorityLeaderMetrics majorityLeader;
         final RegisterWorkload register;
         final Choices choices;
         final boolean hashed;
@@ -290,6 +327,7 @@ public final class ScenarioRun {
                         "the fault \"elect\" works only with list-ring, chang-roberts, and bully or ring with cluster.heartbeat: off; "
                                 + scenario.cluster().algorithm() + " decides by itself when it holds an election");
             }
+            checks = new InstalledChecks(scenario, systemRun, view);
             simulation = new Simulation(scenario.conditions(), systemRun.program(), choices)
                     .handlersObservedBy(
                             HandlerObserver.ofRun(" (" + scenario.name() + ", seed " + scenario.seed() + ")"))
@@ -312,15 +350,16 @@ public final class ScenarioRun {
                     ? new RegisterWorkload(simulation, view, propositions, scenario)
                     : null;
             simulation.watch(view).watch(failOver).watch(propositions).watch(assumptions);
-            systemRun.claims().ifPresent(claims -> {
-                simulation.judge(
-                        new GuaranteeViolationPolicy(claims, expectations.invariantNames(), assumptions, propositions));
-                simulation.watch(new OneLeaderCheck(view));
-            });
-            systemRun.checkers().forEach(simulation::watch);
+            majorityLeader = new MajorityLeaderMetrics(scenario, systemRun, view, scheduledFaults::lastFaultStartNanos);
+            simulation.watch(majorityLeader);
+            simulation.judge(createJudge());
+            checks.checkers().forEach(simulation::watch);
             if (systemRun.agreedWithinNanos() > 0) {
-                simulation.watch(
-                        new AgreedLeaderCheck(view, scheduledFaults::lastFaultEndNanos, systemRun::agreedWithinNanos));
+                simulation.watch(new AgreedLeaderCheck(
+                        view,
+                        scheduledFaults,
+                        systemRun::agreedWithinNanos,
+                        LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_CHECKS)));
             }
             scheduledFaults.schedule(scenario.faults());
             if (scheduledFaults.hasConditionalFaults()) {
@@ -333,6 +372,24 @@ public final class ScenarioRun {
                 register.scheduleClients();
                 simulation.watch(register);
             }
+        }
+
+        /** A system without claims guarantees all that its own checkers report. */
+        private Judge createJudge() {
+            Optional<Map<String, Set<Assumption>>> claims = systemRun.claims();
+            Judge policy = new GuaranteeViolationPolicy(
+                    claims.orElse(Map.of()), expectations.invariantNames(), assumptions, propositions);
+            return property -> {
+                String excuse = policy.excuse(property);
+                return claims.isPresent() || checks.isRequested(property) ? excuse : null;
+            };
+        }
+
+        List<Expectations.Result> listResults() {
+            List<String> unchecked = checks.listUnchecked();
+            return expectations.results(simulation).stream()
+                    .filter(result -> !result.held() || !unchecked.contains(result.text()))
+                    .toList();
         }
     }
 

@@ -32,6 +32,14 @@ public interface SystemRun {
     }
 
     /**
+     * Creates a checker for a check that the scenario names and that none of {@link #checkers} reports. It must report
+     * no other property. The result is empty if the check does not apply to this system.
+     */
+    default Optional<Checker> createChecker(String property) {
+        return Optional.empty();
+    }
+
+    /**
      * Brings the cluster into the state in which the run begins, for example a state in which all nodes agree on a
      * leader. Implementations use {@link Simulation#settle} for this. The simulator calls this method before it adds
      * the checkers.

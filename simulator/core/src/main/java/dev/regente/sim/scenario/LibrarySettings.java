@@ -10,8 +10,11 @@ public final class LibrarySettings {
     /** With {@code true}, the classic rings forward every copy of a message, as they did up to release 0.6. */
     public static final String UNLIMITED_COPIES = "unlimited-copies";
 
+    /** With {@code true}, a run of any kernel is judged as up to release 0.7, so that its recording replays unchanged. */
+    public static final String LEGACY_CHECKS = "legacy-checks";
+
     /** The names of all entries. */
-    public static final Set<String> NAMES = Set.of(SESSIONS, UNLIMITED_COPIES);
+    public static final Set<String> NAMES = Set.of(SESSIONS, UNLIMITED_COPIES, LEGACY_CHECKS);
 
     private LibrarySettings() {}
 

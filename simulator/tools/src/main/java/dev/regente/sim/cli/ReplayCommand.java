@@ -119,6 +119,8 @@ final class ReplayCommand extends SimSubcommand {
     private int replayStepwise(RunFile recorded, PrintWriter out) throws IOException {
         Choices choices = Choices.replay(recorded.choices());
         ScenarioStepper run = new ScenarioStepper(recorded.scenario(), choices);
+        RunPrinter.printUnchecked(
+                recorded.scenario(), new ScenarioRun(recorded.scenario()).listUnchecked(), out::println);
         Trace.Tail tail = new Trace.Tail(LINES_BEFORE);
         if (until != null) {
             Predicate<ScenarioStepper> place = StopConditionParser.parse(until);

@@ -7,6 +7,7 @@ import dev.regente.sim.property.Expectations;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.SpellingSuggestions;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Prints the result of a run for a person, in English or Portuguese: a header, a summary and the verdict. */
 record RunPrinter(PrintWriter out, boolean portuguese) {
@@ -85,8 +85,9 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
         printFindings(outcome.findings(), print);
         outcome.violations().forEach(violation -> print.accept("VIOLATED: " + violation));
         printExpectations(outcome.expectations(), print);
+        printUnchecked(outcome.scenario(), outcome.unchecked(), print);
         if (outcome.held()) {
-            out.println(translate("all held")
+            out.println(translate(outcome.unchecked().isEmpty() ? "all held" : "what was checked held")
                     + problem.map(text -> (portuguese ? ", mas " : ", but ") + text)
                             .orElse(""));
         }
@@ -118,6 +119,18 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
         }
     }
 
+    /** Prints what the replay of an earlier release's recording does not check. */
+    static void printUnchecked(Scenario scenario, List<String> unchecked, Consumer<String> print) {
+        unchecked.forEach(text -> print.accept("NOT CHECKED: " + text));
+        if (LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_CHECKS)
+                && !scenario.expect()
+                        .at(scenario.cluster().safety())
+                        .eventually()
+                        .isEmpty()) {
+            print.accept("note: judged as up to release 0.7, when an agreement from before the last fault was enough");
+        }
+    }
+
     static void printExpectations(List<Expectations.Result> expectations, Consumer<String> print) {
         expectations.forEach(each -> print.accept((each.held() ? "as expected: " : "NOT AS EXPECTED: ") + each.text()));
     }
@@ -139,7 +152,7 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
 
     /**
      * Returns a warning for each part of a scenario that has no effect: faults and expectations that are scheduled
-     * after the end of the run, and expectations about stale writes when the workload never writes. The user needs
+     * after the end of the run. The user needs
      * these warnings, because the run might pass only because these parts were never executed or checked.
      */
     private static List<String> describeIneffectiveParts(Scenario scenario) {
@@ -152,12 +165,7 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
         List<String> lines = new ArrayList<>();
         late.forEach(each ->
                 lines.add("never reached: " + each + "; the run ends at " + Units.formatDuration(end) + " (until)"));
-        if (!scenario.workload().app().equals("register")) {
-            Stream.concat(goals.always().stream(), goals.sometimes().stream())
-                    .filter(each -> each.name().contains("stale-write"))
-                    .forEach(each -> lines.add("nothing to check for " + each
-                            + ": no node writes data unless the scenario has workload: { app: register }"));
-        }
+
         return lines;
     }
 }

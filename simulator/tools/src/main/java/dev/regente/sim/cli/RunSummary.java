@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -22,6 +23,10 @@ final class RunSummary {
         static Row millis(String key, String words) {
             return new Row(key, words, value -> formatValue(value) + " ms");
         }
+
+        static Row percent(String key, String words) {
+            return new Row(key, words, share -> formatValue(100 * ((Number) share).doubleValue()) + " %");
+        }
     }
 
     private static final List<Row> ROWS = List.of(
@@ -33,10 +38,12 @@ final class RunSummary {
             Row.millis("timeToDetectMillis", "from the leader's crash to a suspicion"),
             Row.millis("timeToElectMillis", "from the leader's crash to a new leader"),
             Row.millis("timeToAgreeMillis", "from the leader's crash to agreement"),
+            Row.millis("timeToReplaceMillis", "from the fault to a new leader with a majority"),
             Row.plain("falseSuspicions", "suspicions against running nodes"),
             Row.plain("idsCarried", "ids carried by messages"),
             Row.plain("voters", "voters at the end"),
-            new Row("availability", "availability", share -> formatValue(100 * ((Number) share).doubleValue()) + " %"),
+            Row.percent("availability", "availability"),
+            Row.percent("majorityAvailability", "time with a leader that reaches a majority"),
             Row.millis("splitBrainMillis", "time with two leaders"),
             new Row("writes", "writes", RunSummary::formatWrites),
             Row.plain("staleWritesAccepted", "stale writes accepted"));
@@ -47,6 +54,13 @@ final class RunSummary {
     static List<String> describe(Map<String, Object> report) {
         Map<String, Object> rest = new LinkedHashMap<>(report);
         rest.values().removeIf(value -> value == null || (value instanceof Collection<?> all && all.isEmpty()));
+        rest.remove("unchecked"); // part of the verdict
+        if (Objects.equals(rest.get("timeToReplaceMillis"), rest.get("timeToElectMillis"))) {
+            rest.remove("timeToReplaceMillis");
+        }
+        if (!rest.containsKey("availability")) {
+            rest.remove("majorityAvailability");
+        }
         List<String> lines = new ArrayList<>();
         for (Row row : ROWS) {
             Object value = rest.remove(row.key());

@@ -222,7 +222,7 @@ public final class Shrinker {
     private Scenario simplifySettingsExcept(List<String> nonDefault) {
         List<String> simple = new ArrayList<>(ScenarioSimplifier.SETTINGS);
         simple.removeAll(nonDefault);
-        return ScenarioSimplifier.withSettings(best.scenario(), simple);
+        return ScenarioSimplifier.withoutUnusedWriteChecks(ScenarioSimplifier.withSettings(best.scenario(), simple));
     }
 
     private long findEarliestFaultTime() {

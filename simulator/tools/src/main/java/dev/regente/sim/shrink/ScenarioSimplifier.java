@@ -2,14 +2,17 @@ package dev.regente.sim.shrink;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.files.ScenarioSource;
+import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.NodeLabels;
+import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.scenario.Units;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -94,5 +97,19 @@ public final class ScenarioSimplifier {
             }
         }
         return withSettings(scenario, moments);
+    }
+
+    /** Removes the invariants about stale writes if nothing writes, because the scenario would be refused. */
+    public static Scenario withoutUnusedWriteChecks(Scenario scenario) {
+        Expect.Goals goals = scenario.expect().at(scenario.cluster().safety());
+        List<Proposition> always = goals.always().stream()
+                .filter(what -> !what.name().contains("stale-write"))
+                .toList();
+        if (!scenario.workload().app().equals("none") || always.equals(goals.always())) {
+            return scenario;
+        }
+        Expect.Goals rest = new Expect.Goals(
+                always, goals.eventually(), goals.leadsTo(), goals.sometimes(), goals.leaderAt(), goals.holdsAt());
+        return scenario.with(new Expect(Expect.Goals.NONE.and(rest), new TreeMap<>()));
     }
 }

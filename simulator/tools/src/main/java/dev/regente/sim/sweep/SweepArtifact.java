@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Writes and compares artifacts. An artifact is a folder with everything that other researchers need to check and
@@ -207,6 +208,10 @@ public final class SweepArtifact {
         then.fieldNames().forEachRemaining(fields::add);
         now.fieldNames().forEachRemaining(fields::add);
         fields.removeIf(field -> Objects.equals(then.get(field), now.get(field)));
+        // The artifact of an earlier release lacks the newer columns.
+        Stream.of("majorityAvailability", "timeToReplaceMillis")
+                .filter(field -> !then.has(field) && fields.remove(field))
+                .forEach(labels::add);
         LABELS.stream().filter(fields::remove).forEach(labels::add);
         return fields.stream()
                 .findFirst()

@@ -49,7 +49,7 @@ class PortugueseRunTest extends CommandTest {
                 "expect: { always: [not elected] }",
                 "expect: { sometimes: [not up(1)], leader-at: { 1s: 1, 9s: none }, leads-to: [{ from: elected, to: crashed, within: 1s }] }",
                 "faults: [{ at: 9s, crash: 1 }, { at: 1s, restart: 1 }, { when: crashed, pause: 1, for: 1s }, { match: VOTES, do: drop }]",
-                "cluster: { down: [2, 3] }, expect: { always: [no-stale-writes] }",
+                "cluster: { down: [2, 3] }, workload: { app: register }, expect: { always: [no-stale-writes] }",
                 "cluster: { nodes: 5, safety: classic }, faults: [{ at: 1s, partition: [[1], [2], [3], [4, 5]] }]",
                 "cluster: { algorithm: ring, heartbeat: off, timeout: 20ms, starters: [1] }, faults: [{ at: 1us, crash: 1 }]"
             })

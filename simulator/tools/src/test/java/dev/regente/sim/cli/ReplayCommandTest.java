@@ -227,7 +227,7 @@ class ReplayCommandTest extends CommandTest {
                 other + String.format(Locale.ROOT, "end %08x%n", crc.getValue()),
                 "the scenario in the recorded run does not match its digest");
         assertRejected(
-                text.replace("regente-run 4", "regente-run 7"),
+                text.replace("regente-run 6", "regente-run 7"),
                 "recorded by another version of Regente, in the format \"regente-run 7\"");
         assertRejected("name: a scenario\n", "this is not a recorded run");
         assertRejected("", "this is not a recorded run");
@@ -261,5 +261,20 @@ class ReplayCommandTest extends CommandTest {
                     .asString()
                     .contains(message);
         }
+    }
+
+    /** Today's checks would fail this run, in which all nodes crash, or refuse its scenario. */
+    @Test
+    void releasedRecordingKeepsItsVerdictAndListsWhatWasNotChecked() throws Exception {
+        String file = Path.of(
+                        getClass().getResource("/released/0.7/unchecked.run").toURI())
+                .toString();
+        assertThat(sim("replay", file)).isZero();
+        assertThat(out.toString())
+                .contains(
+                        "identical to the recording",
+                        "NOT CHECKED: always terms-bounded",
+                        "judged as up to release 0.7")
+                .doesNotContain("all held", "as expected: always terms-bounded");
     }
 }

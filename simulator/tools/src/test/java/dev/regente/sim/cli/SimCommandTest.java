@@ -154,19 +154,20 @@ class SimCommandTest extends CommandTest {
               - { at: 3s, crash: 3 }
             expect: { always: [no-stale-writes], leader-at: { 2s: 3, 4s: 2 } }
             """);
-        assertThat(sim("run", file.toString())).isEqualTo(1);
+        assertThat(sim("run", file.toString())).isEqualTo(2);
+        assertThat(err.toString()).contains("no-stale-writes cannot be checked: it needs workload: { app: register }");
+        assertThat(sim("run", file.toString(), "--set", "workload.app=register"))
+                .isEqualTo(1);
         assertThat(out.toString().lines())
                 .contains(
                         "never reached: { at: 3s, crash: 3 }; the run ends at 2s (until)",
                         "never reached: leader at 4s: 2; the run ends at 2s (until)",
-                        "nothing to check for no-stale-writes: no node writes data unless the scenario has workload: {"
-                                + " app: register }",
                         "as expected: leader at 2s: 3")
                 .noneMatch(line -> line.startsWith("never reached") && line.contains("pause"));
         out.getBuffer().setLength(0);
         assertThat(sim("run", file.toString(), "--set", "until=5s", "--set", "workload.app=register"))
                 .isZero();
-        assertThat(out.toString()).doesNotContain("never reached", "nothing to check");
+        assertThat(out.toString()).doesNotContain("never reached");
     }
 
     @Test

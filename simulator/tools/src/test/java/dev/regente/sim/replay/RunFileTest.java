@@ -19,6 +19,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.run.ToySystems;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.Target;
@@ -86,7 +87,10 @@ class RunFileTest {
                 "rolling-crashes", BundledScenarios.find("rolling-crashes").orElseThrow());
         Conditions.Network far = new Conditions.Network(Latency.fixed(120_000_000), 0, 0, 0, 1, false);
         Scenario old = scenario.with(far.withCloseOvertaking(true), scenario.clocks(), scenario.storage())
-                .with(scenario.cluster().withStagger(false).withFixedResend(true));
+                .with(scenario.cluster()
+                        .withStagger(false)
+                        .withFixedResend(true)
+                        .withSetting(LibrarySettings.LEGACY_CHECKS, "true"));
         RunFile recorded = RunFile.of(new ScenarioRun(old).run());
         assertThat(recorded.toText()).startsWith("regente-run 1\n").doesNotContain("close-overtakes");
         assertThat(Replay.replayAndCompare(RunFile.parse(recorded.toText()), line -> {})
@@ -123,7 +127,7 @@ class RunFileTest {
     @Test
     void versionOfTheProgramIsRecorded() {
         String unknown = RunFile.of(failing()).toText();
-        String text = unknown.replaceFirst("regente-run 4\n", "regente-run 4\nregente 0.3.0+abc-dirty\n");
+        String text = unknown.replaceFirst("regente-run 6\n", "regente-run 6\nregente 0.3.0+abc-dirty\n");
         String body = text.substring(0, text.lastIndexOf("end "));
         CRC32 sum = new CRC32();
         sum.update(body.getBytes(StandardCharsets.UTF_8));
@@ -144,7 +148,7 @@ class RunFileTest {
         String text = RunFile.of(failing()).toText();
         assertRejected("hello\n", "this is not a recorded run");
         assertRejected("", "this is not a recorded run");
-        assertRejected(text.replace("regente-run 4", "regente-run 9"), "recorded by another version");
+        assertRejected(text.replace("regente-run 6", "regente-run 9"), "recorded by another version");
         assertRejected(text.substring(0, text.length() / 2), "cut off");
         assertRejected(text.replace("seed: ", "seed: 1"), "checksum does not match");
         for (int at = 20; at < text.length(); at += 97) {
