@@ -85,15 +85,12 @@ final class MergeCommand extends SimSubcommand {
         if (sweeps.isEmpty()) {
             throw new IllegalArgumentException("there are no shards in " + directory);
         }
-        if (sweeps.size() > 1) {
-            throw new IllegalArgumentException(
-                    "there are shards of several sweeps, or of one sweep split in different ways, in " + directory
-                            + ": "
-                            + String.join(", ", sweeps.keySet()) + "; name the shards of only one, like " + directory
-                            + "/"
-                            + sweeps.keySet().iterator().next());
-        }
-        return sweeps.values().iterator().next();
+        return SweepChoice.findContaining(sweeps.values())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "there are shards of several sweeps, or of one sweep split in different ways, in " + directory
+                                + ": " + String.join(", ", sweeps.keySet()) + "; name the shards of only one, like "
+                                + directory + "/" + toShardPattern(SweepChoice.findNewest(sweeps.values()))
+                                + " (the newest)"));
     }
 
     /**

@@ -164,10 +164,9 @@ final class SummaryCommand extends SimSubcommand {
             throw new IllegalArgumentException(
                     "there is no .jsonl file in " + inputs.get(0) + "; create one from the shards with sim merge");
         }
-        if (files.size() > 1) {
-            throw new IllegalArgumentException("there are " + files.size() + " sweeps: "
-                    + files.stream().map(Path::toString).collect(Collectors.joining(", ")) + "; name one of them");
-        }
-        return files.first();
+        return SweepChoice.findContaining(files.stream().map(List::of).toList())
+                .orElseThrow(() -> new IllegalArgumentException("there are " + files.size() + " sweeps: "
+                        + files.stream().map(Path::toString).collect(Collectors.joining(", ")) + "; name one of them"))
+                .get(0);
     }
 }

@@ -65,6 +65,12 @@ final class SweepCommand extends SimSubcommand {
     @Option(names = "--keep", description = "How many failing runs to keep as .run files (default: ${DEFAULT-VALUE}).")
     private int keep = 20;
 
+    @Option(
+            names = "--resume",
+            description =
+                    "Reuse earlier results also for a kernel whose changes cannot be detected, such as a command.")
+    private boolean resume;
+
     @Option(names = "--quiet", description = "Show no progress.")
     private boolean quiet;
 
@@ -85,10 +91,16 @@ final class SweepCommand extends SimSubcommand {
         String stem = PlainText.toFileName(plan.name()) + "-" + plan.digest();
         Path file = out.resolve(stem + "." + part.number() + "-of-" + part.of() + ".shard");
         SweepRunner runner = new SweepRunner(plan, part, file, out.resolve("failures"), keep, parallelism);
+        if (!resume && !plan.unverifiedKernels().isEmpty()) {
+            err().println("note: no earlier results are reused, because a change of "
+                    + String.join(", ", plan.unverifiedKernels())
+                    + " cannot be detected; if it has not changed since the last sweep, add --resume");
+            err().flush();
+        }
         long begun = System.nanoTime();
         SweepRunner.Progress end;
         try (ProgressLine line = new ProgressLine(err())) {
-            end = runner.executeMissingRuns(state -> {
+            end = runner.executeMissingRuns(resume, state -> {
                 if (!quiet) {
                     line.printIfDue(() -> ProgressBar.format(state, (System.nanoTime() - begun) / 1e9));
                 }

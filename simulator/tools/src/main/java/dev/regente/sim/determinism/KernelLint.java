@@ -109,6 +109,16 @@ public final class KernelLint {
         return Sha256.of(all.toByteArray());
     }
 
+    /** Returns whether {@link #computeDigest} covers all that the kernel does: it uses no file, property or reflection. */
+    public static boolean isDigestComplete(Class<?> kernel) {
+        try {
+            return scan(kernel).isEmpty();
+        } catch (IllegalArgumentException e) {
+            // ASM cannot read class files of a newer Java version.
+            return false;
+        }
+    }
+
     private void scanReachableClasses(Class<?> kernel) {
         enqueueClass(Type.getInternalName(kernel));
         while (!waiting.isEmpty()) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,7 @@ public final class KernelProgramRegistry implements AutoCloseable {
 
     private final Map<String, KernelProgram> programs = new TreeMap<>();
     private final Set<String> used = ConcurrentHashMap.newKeySet();
+    private final Set<String> completeDigests = new TreeSet<>();
     private final List<String> options;
     private final Thread atExit = new Thread(this::killAllProcesses);
 
@@ -62,7 +64,7 @@ public final class KernelProgramRegistry implements AutoCloseable {
                         "--kernel must be a Python file, or NAME=COMMAND such as \"bully=node bully.js\", not \""
                                 + option + "\"");
             }
-            KernelLaunchSpec launch = python ? createPythonLaunch(Path.of(program)) : createCommandLaunch(program);
+            KernelLaunchSpec launch = python ? all.createPythonLaunch(Path.of(program)) : createCommandLaunch(program);
             String name = named.matches() ? named.group(1) : launch.name().replaceFirst("\\.py$", "");
             int processes = Runtime.getRuntime().availableProcessors();
             if (all.programs.put(name, new KernelProgram(launch, processes)) != null) {
@@ -77,7 +79,7 @@ public final class KernelProgramRegistry implements AutoCloseable {
         return all;
     }
 
-    private static KernelLaunchSpec createPythonLaunch(Path file) {
+    private KernelLaunchSpec createPythonLaunch(Path file) {
         if (!Files.isRegularFile(file)) {
             throw new ScenarioException("--kernel: there is no file " + file);
         }
@@ -85,8 +87,12 @@ public final class KernelProgramRegistry implements AutoCloseable {
                 file.getFileName().toString(),
                 readSource(file),
                 name -> Files.isRegularFile(file.resolveSibling(name)) ? readSource(file.resolveSibling(name)) : null);
-        return PythonInstallation.find()
+        KernelLaunchSpec launch = PythonInstallation.find()
                 .createLaunchSpec(files, "", false, KernelProgramRegistry::createProcessBuilder);
+        if (PythonImports.isSelfContained(files)) {
+            completeDigests.add(launch.digest());
+        }
+        return launch;
     }
 
     private static String readSource(Path file) {
@@ -159,6 +165,12 @@ public final class KernelProgramRegistry implements AutoCloseable {
             throw new ScenarioException(e.getMessage());
         }
         return program;
+    }
+
+    /** Returns whether the program's digest covers all of its code. A command may load any file, so its digest does not. */
+    public static boolean isDigestComplete(String name) {
+        String digest = findAndStart(name).launchSpec().digest();
+        return OPEN.get().completeDigests.contains(digest);
     }
 
     /** Returns the values of {@code --kernel} of the running command. */

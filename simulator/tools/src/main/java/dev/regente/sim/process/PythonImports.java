@@ -5,11 +5,34 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Collects the files that a Python file imports from its own directory. */
 public final class PythonImports {
+    /** Modules through which a kernel does not read other files. */
+    private static final Set<String> PLAIN_MODULES = Set.of(
+            "regente __future__ abc bisect collections copy dataclasses enum fractions functools heapq itertools math operator typing"
+                    .split(" "));
+
+    private static final Pattern IMPORT = Pattern.compile("\\bfrom +(\\S+) +import\\b|\\bimport +([^#;\\n]+)");
+    private static final Pattern READS_MORE = Pattern.compile("\\b(open|exec|eval|__import__) *\\(");
+
     private PythonImports() {}
+
+    /** Returns whether the {@linkplain #collectSources collected} files are the whole program; false if in doubt. */
+    static boolean isSelfContained(Map<String, String> files) {
+        String code = String.join("\n", files.values());
+        return !READS_MORE.matcher(code).find()
+                && IMPORT.matcher(code)
+                        .results()
+                        .flatMap(found -> Stream.of(
+                                found.group(found.group(1) != null ? 1 : 2).split(",")))
+                        .map(module -> module.strip().replaceFirst("[ .].*", ""))
+                        .allMatch(module -> PLAIN_MODULES.contains(module) || files.containsKey(module + ".py"));
+    }
 
     /**
      * Returns the source code of a Python file and of all files that it imports directly or indirectly, by file name.

@@ -5,6 +5,7 @@ import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -55,13 +56,26 @@ public final class ComparisonFairness {
                 + " no connections";
     }
 
-    private static boolean closesConnections(Fault fault) {
+    /** Returns a warning if a leader that is cut off may stay in office, and so raise the column {@code availability}. */
+    static Optional<String> warnOfAvailability(Scenario scenario) {
+        boolean cuts = scenario.faults().stream()
+                .map(ComparisonFairness::unwrap)
+                .anyMatch(fault -> fault instanceof Fault.Partition || fault instanceof Fault.Cut);
+        return cuts && scenario.workload().app().equals("register") && waitsForTimeout(scenario)
+                ? Optional.of(
+                        "the column availability also counts a leader that is cut off; to compare algorithms under partitions, use majorityAvailability")
+                : Optional.empty();
+    }
+
+    private static Fault unwrap(Fault fault) {
         if (fault instanceof Fault.When when) {
-            return closesConnections(when.then());
+            return unwrap(when.then());
         }
-        if (fault instanceof Fault.Drawn drawn) {
-            return closesConnections(drawn.then());
-        }
+        return fault instanceof Fault.Drawn drawn ? unwrap(drawn.then()) : fault;
+    }
+
+    private static boolean closesConnections(Fault scheduled) {
+        Fault fault = unwrap(scheduled);
         return (fault instanceof Fault.Crash crash && !crash.silent())
                 || (fault instanceof Fault.Partition partition && !partition.silent())
                 || (fault instanceof Fault.Cut cut && !cut.silent())

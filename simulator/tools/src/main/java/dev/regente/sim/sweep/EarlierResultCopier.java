@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,15 +33,31 @@ final class EarlierResultCopier {
                     .sorted()
                     .toList();
         }
-        for (Path other : others) {
-            ShardFile.Head head = ShardFile.readHeader(other);
-            if (head != null
-                    && plan.gridDigest().equals(head.grid())
-                    && plan.codeChecksum().equals(head.program())
-                    && !plan.digest().equals(head.digest())) {
-                copyMissingResults(other, head.runs() / plan.pointCount(), plan, shard, rows);
-            }
+        others = others.stream()
+                .filter(other -> hasSameGridAndBuild(other, plan))
+                .toList();
+        if (!plan.unverifiedKernels().isEmpty()) {
+            // The user vouches only for the kernel of the last sweep. If that is this one, it began without earlier
+            // rows.
+            others = !rows.completedRuns().isEmpty()
+                    ? List.of()
+                    : others.stream()
+                            .max(Comparator.comparingLong(
+                                    other -> other.toFile().lastModified()))
+                            .stream()
+                            .toList();
         }
+        for (Path other : others) {
+            copyMissingResults(other, ShardFile.readHeader(other).runs() / plan.pointCount(), plan, shard, rows);
+        }
+    }
+
+    private static boolean hasSameGridAndBuild(Path other, SweepPlan plan) {
+        ShardFile.Head head = ShardFile.readHeader(other);
+        return head != null
+                && plan.gridDigest().equals(head.grid())
+                && plan.codeChecksum().equals(head.program())
+                && !plan.digest().equals(head.digest());
     }
 
     private static void copyMissingResults(Path other, int seeds, SweepPlan plan, Shard shard, ShardFile rows)

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -64,6 +65,11 @@ public final class MergedSweep {
         }
         merge.checkComplete();
         return merge;
+    }
+
+    /** Returns the number of runs of the whole sweep to which a shard belongs; empty if the file is no shard. */
+    public static Optional<Integer> readRunCount(Path shard) {
+        return Optional.ofNullable(ShardFile.readHeader(shard)).map(ShardFile.Head::runs);
     }
 
     /** Returns the number of runs. */

@@ -16,6 +16,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -119,10 +120,11 @@ final class ShardFile implements AutoCloseable {
     /**
      * Opens or creates a file, and removes the partial last row that a killed process may have left.
      *
+     * @param keepsRows false to begin anew; the earlier rows are then kept in a copy whose name ends in {@code .old}
      * @throws IllegalArgumentException if the file belongs to another sweep or shard, is damaged, or another process
      *     writes it
      */
-    static ShardFile open(Path file, SweepPlan plan, Shard shard) throws IOException {
+    static ShardFile open(Path file, SweepPlan plan, Shard shard, boolean keepsRows) throws IOException {
         AtomicFiles.createDirectories(file.toAbsolutePath().getParent());
         FileChannel channel = ProcessLock.tryOpen(
                 file,
@@ -135,11 +137,25 @@ final class ShardFile implements AutoCloseable {
         }
         ShardFile opened = new ShardFile(channel);
         try {
+            if (!keepsRows) {
+                opened.setRowsAside(file);
+            }
             opened.prepareForAppending(file, Head.of(plan, shard), shard);
             return opened;
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
+        }
+    }
+
+    /** Copies through the open channel, because opening the file again would release its lock. */
+    private void setRowsAside(Path file) throws IOException {
+        if (channel.size() > 0) {
+            Files.copy(
+                    Channels.newInputStream(channel),
+                    file.resolveSibling(file.getFileName() + ".old"),
+                    StandardCopyOption.REPLACE_EXISTING);
+            channel.truncate(0);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.regente.sim.determinism.KernelLint;
 import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.process.KernelProgramRegistry;
+import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioFormat;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -44,6 +46,7 @@ public final class SweepPlan {
     private final String gridDigest;
     private final String program;
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<String> unverifiedKernels = new TreeSet<>();
 
     /**
      * Creates a plan.
@@ -103,6 +106,8 @@ public final class SweepPlan {
                 List<ScenarioSetting> here = collectSettings(point);
                 Scenario scenario = source.scenario(here);
                 warnings.addAll(source.findIgnoredSettings(scenario, here));
+                new ScenarioRun(scenario).requireChecks();
+                ComparisonFairness.warnOfAvailability(scenario).ifPresent(warnings::add);
                 String algorithm = scenario.cluster().algorithm();
                 if (advantaged == null && ComparisonFairness.benefitsFromClosedConnections(scenario)) {
                     advantaged = algorithm;
@@ -113,6 +118,14 @@ public final class SweepPlan {
                     Optional<Class<?>> kernel = UserKernelChecks.findUserKernelClass(scenario);
                     kernels.put(algorithm, kernel.map(KernelLint::computeDigest).orElse("none"));
                     kernel.ifPresent(type -> warnings.addAll(UserKernelChecks.findWarnings(type)));
+                    if (!kernel.map(KernelLint::isDigestComplete).orElse(false)) {
+                        unverifiedKernels.add(algorithm);
+                    }
+                }
+                if (!AlgorithmCatalog.processName(scenario.cluster())
+                        .map(KernelProgramRegistry::isDigestComplete)
+                        .orElse(true)) {
+                    unverifiedKernels.add(algorithm);
                 }
                 AlgorithmCatalog.processName(scenario.cluster())
                         .ifPresent(name -> kernels.put(
@@ -186,6 +199,11 @@ public final class SweepPlan {
      */
     String gridDigest() {
         return gridDigest;
+    }
+
+    /** Returns the algorithms whose code can change without changing the {@link #digest}, such as commands. */
+    public List<String> unverifiedKernels() {
+        return List.copyOf(unverifiedKernels);
     }
 
     /** Returns the number of points in the grid. */

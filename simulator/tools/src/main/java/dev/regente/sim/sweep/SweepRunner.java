@@ -35,15 +35,27 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
 
     /**
      * Executes the runs that have no result in the file yet. If an error occurs, the file keeps the results of all runs
-     * that finished.
+     * that finished. A plan with {@linkplain SweepPlan#unverifiedKernels unverified kernels} runs from the beginning.
      *
      * @param listener receives the progress after each run, on the thread of the run
      * @return the progress at the end
      */
     public Progress executeMissingRuns(Consumer<Progress> listener) throws IOException {
-        try (ShardFile rows = ShardFile.open(file, plan, shard);
+        return executeMissingRuns(false, listener);
+    }
+
+    /**
+     * Executes the missing runs like {@link #executeMissingRuns(Consumer)}.
+     *
+     * @param kernelsUnchanged whether the user vouches for the unverified kernels, so that their results are reused too
+     */
+    public Progress executeMissingRuns(boolean kernelsUnchanged, Consumer<Progress> listener) throws IOException {
+        boolean reuses = kernelsUnchanged || plan.unverifiedKernels().isEmpty();
+        try (ShardFile rows = ShardFile.open(file, plan, shard, reuses);
                 WorkerPool workers = new WorkerPool(jobs)) {
-            EarlierResultCopier.copyMissingResults(plan, shard, file, rows);
+            if (reuses) {
+                EarlierResultCopier.copyMissingResults(plan, shard, file, rows);
+            }
             SharedWork work = new SharedWork(rows, listener);
             workers.runAll(jobs, worker -> {
                 work.executeRunsUntilNoneRemain();

@@ -239,11 +239,32 @@ class SweepCommandTest extends CommandTest {
     }
 
     @Test
+    void folderWithAddedSeedsStandsForItsLargestSweep() throws IOException {
+        Path folder = directory.resolve("added");
+        Path fresh = directory.resolve("fresh");
+        sweep(folder, "1..2");
+        sweep(folder, "0..3");
+        sweep(fresh, "0..3");
+        List<String> summaries = new ArrayList<>();
+        for (Path each : List.of(folder, fresh)) {
+            assertThat(sim("merge", each.toString(), "--out=" + each)).isZero();
+            out.getBuffer().setLength(0);
+            assertThat(sim("summary", each.toString())).isZero();
+            summaries.add(out.toString());
+        }
+        assertThat(summaries.get(0)).isEqualTo(summaries.get(1));
+        assertThat(directory.resolve("added.csv")).hasSameBinaryContentAs(directory.resolve("fresh.csv"));
+        Path artifact = directory.resolve("artifact");
+        assertThat(sim("artifact", folder.toString(), "--out=" + artifact)).isZero();
+        assertThat(sim("artifact", fresh.toString(), "--compare=" + artifact)).isZero();
+    }
+
+    @Test
     void summaryNamesTheSweepsOfAFolderIfThereAreSeveral() throws IOException {
         Path folder = directory.resolve("results");
         sweep(folder, "0..1");
         assertThat(sim("summary", folder.toString())).isZero();
-        sweep(folder, "0..2");
+        sweep(folder, "1..3");
         try (var files = Files.list(folder)) {
             List<String> both = files.map(Path::toString)
                     .filter(name -> name.endsWith(".jsonl"))

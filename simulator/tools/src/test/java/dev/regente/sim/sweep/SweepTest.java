@@ -168,7 +168,7 @@ class SweepTest {
         plan = new SweepPlan(new ScenarioSource("heartbeats", YAML), List.of(), new Sweep(List.of(), 0, 9));
         assertThatThrownBy(() -> run(Shard.WHOLE)).hasMessageContaining("belongs to another sweep");
         plan = before;
-        try (ShardFile open = ShardFile.open(file, plan, Shard.WHOLE)) {
+        try (ShardFile open = ShardFile.open(file, plan, Shard.WHOLE, true)) {
             assertThat(open.completedRuns().cardinality()).isEqualTo(plan.runCount());
             assertThatThrownBy(() -> run(Shard.WHOLE)).hasMessageContaining("by another process");
         }
