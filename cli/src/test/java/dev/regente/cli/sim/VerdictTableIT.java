@@ -1,0 +1,145 @@
+package dev.regente.cli.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.mock;
+
+import dev.regente.cli.sim.VerdictRow.Verdict;
+import dev.regente.kit.FaultKind;
+import dev.regente.kit.FaultScenarios;
+import dev.regente.kit.KernelRuns;
+import dev.regente.kit.KernelTest;
+import dev.regente.sim.cli.SimCommand;
+import dev.regente.sim.process.KernelProgramRegistry;
+import dev.regente.sim.scenario.ScenarioException;
+import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Programs;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.reflect.Constructor;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+
+/** Gives each row of the table to each command and test API that accepts its kind of kernel. */
+class VerdictTableIT {
+    private static final CommandLine SIM = SimCommand.createCommandLine();
+
+    private static KernelProgramRegistry programs;
+
+    @TempDir
+    Path folder;
+
+    private String output;
+
+    /** All commands share the kernel's processes, because starting them would take most of the time. */
+    @BeforeAll
+    static void start() {
+        programs = KernelProgramRegistry.open(List.of("scripted=\"" + Programs.require("node", "apt install nodejs")
+                + "\" \"" + VerdictRow.findResource("scripted.mjs") + "\""));
+        System.setProperty("regente.shrink", "0");
+    }
+
+    @AfterAll
+    static void stop() {
+        if (programs != null) {
+            programs.close();
+        }
+        System.clearProperty("regente.shrink");
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.regente.cli.sim.VerdictRow#readAll")
+    void allGiveTheVerdictOfTheRow(VerdictRow row) throws Exception {
+        String file = Files.writeString(folder.resolve("row.yaml"), ScenarioYaml.write(row.createScenario()))
+                .toString();
+        String recording = folder.resolve("row.run").toString();
+        expect(row, "run", file, "--lang=en", "--record=" + recording);
+        assertThat(output)
+                .contains(
+                        switch (row.verdict()) {
+                            case PASSES -> "as expected: ";
+                            case FAILS -> "NOT AS EXPECTED: ";
+                            case REFUSED -> " cannot be checked: ";
+                        });
+        if (row.verdict() != Verdict.REFUSED) {
+            expect(row, "replay", recording);
+            assertThat(output).contains("identical to the recording");
+        }
+        expect(row, "sweep", file, "--seeds=1..1", "--jobs=1", "--keep=0", "--out=" + folder);
+        search(row, file);
+        if (row.kind().equals("java")) {
+            assertThat(judge(createKernelRuns(file)::check))
+                    .as("@KernelTest: %s", output)
+                    .isEqualTo(row.verdict());
+        }
+        if (!row.kind().equals("process")) {
+            // The row sets the clocks, so that the generator adds no fault of its own.
+            FaultScenarios generator = FaultScenarios.ofNodes(3)
+                    .faults(FaultKind.CLOCK_DRIFT)
+                    .lasting(Duration.ofSeconds(1))
+                    .set(row.listSettings().toArray(String[]::new));
+            assertThat(judge(() -> generator.draw(1).check()))
+                    .as("test kit: %s", output)
+                    .isEqualTo(row.verdict());
+        }
+    }
+
+    private void search(VerdictRow row, String file) {
+        List<String> command =
+                new ArrayList<>(List.of("explore", file, "--threads=1", "--memory=32", "--failures=" + folder));
+        if (row.search().startsWith("same")) {
+            Stream.of(row.search().split(" ")).skip(1).forEach(command::add);
+            expect(row, command.toArray(String[]::new));
+        } else if (row.search().equals("unchecked")) {
+            command.add("--depth=1");
+            assertThat(sim(command)).as("%s", output).isNotEqualTo(Verdict.REFUSED);
+            assertThat(output).contains("NOT CHECKED: expect.").doesNotContain("all held", "checked: expect.");
+        }
+    }
+
+    private void expect(VerdictRow row, String... command) {
+        assertThat(sim(List.of(command))).as("%s: %s", command[0], output).isEqualTo(row.verdict());
+    }
+
+    private Verdict sim(List<String> command) {
+
+        StringWriter text = new StringWriter();
+        int status =
+                SIM.setOut(new PrintWriter(text)).setErr(new PrintWriter(text)).execute(command.toArray(String[]::new));
+        output = text.toString();
+        return List.of(Verdict.values()).get(status);
+    }
+
+    private Verdict judge(Runnable test) {
+        try {
+            test.run();
+            output = "passed";
+            return Verdict.PASSES;
+        } catch (AssertionError | ScenarioException e) {
+            output = e.getMessage();
+            return e instanceof AssertionError ? Verdict.FAILS : Verdict.REFUSED;
+        }
+    }
+
+    /** Returns the argument of a test whose annotation names this scenario. */
+    private static KernelRuns createKernelRuns(String file) throws ReflectiveOperationException {
+        KernelTest annotation = mock(KernelTest.class);
+        doReturn(ScriptedKernel.class).when(annotation).kernel();
+        doReturn(file).when(annotation).scenario();
+        doReturn(1).when(annotation).runs();
+        doReturn(new String[0]).when(annotation).set();
+        Constructor<KernelRuns> constructor = KernelRuns.class.getDeclaredConstructor(KernelTest.class, String.class);
+        constructor.setAccessible(true);
+        return constructor.newInstance(annotation, "");
+    }
+}
