@@ -36,13 +36,14 @@ class ReleasedNodeIT {
     }
 
     private void eachNodeLeadsInTurn(Path key) throws Exception {
-        String peers = LoopbackPorts.peers(7);
+        String peers = LoopbackPorts.peers(8);
         try (URLClassLoader first = release("0.1");
                 URLClassLoader second = release("0.2");
                 URLClassLoader third = release("0.3");
                 URLClassLoader fourth = release("0.4");
                 URLClassLoader fifth = release("0.5");
-                URLClassLoader sixth = release("0.6")) {
+                URLClassLoader sixth = release("0.6");
+                URLClassLoader seventh = release("0.7")) {
             List<Class<?>> versions = List.of(
                     first.loadClass(ReleasedNode.class.getName()),
                     ReleasedNode.class,
@@ -50,7 +51,8 @@ class ReleasedNodeIT {
                     third.loadClass(ReleasedNode.class.getName()),
                     fourth.loadClass(ReleasedNode.class.getName()),
                     fifth.loadClass(ReleasedNode.class.getName()),
-                    sixth.loadClass(ReleasedNode.class.getName()));
+                    sixth.loadClass(ReleasedNode.class.getName()),
+                    seventh.loadClass(ReleasedNode.class.getName()));
             assertThat(versions).doesNotHaveDuplicates();
             try {
                 for (int id = 1; id <= versions.size(); id++) {
@@ -58,7 +60,7 @@ class ReleasedNodeIT {
                             .getConstructor(int.class, String.class, Path.class, Path.class)
                             .newInstance(id, peers, dir.resolve("n" + id), key));
                 }
-                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2, 7, 2}) {
+                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2, 7, 2, 8, 2}) {
                     lead(next);
                 }
             } finally {
