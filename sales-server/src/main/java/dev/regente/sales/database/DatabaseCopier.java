@@ -117,6 +117,11 @@ public final class DatabaseCopier {
         return withCopy(copy, "read", DatabaseFile::readPosition);
     }
 
+    /** Returns how many sales a copy has, voided ones included. */
+    public static long countSales(Path copy) {
+        return withCopy(copy, "read", reading -> reading.queryNumber("SELECT COUNT(*) FROM sales"));
+    }
+
     /** Returns the cluster membership recorded in a backup; empty if it has none. */
     public static String readMembers(Path copy) {
         return withCopy(copy, "read", reading -> reading.readMeta("members").orElse(""));

@@ -33,7 +33,7 @@ final class VerifyCommand extends DataFileCommand {
             List<String> faults = DatabaseCopier.findIntegrityProblems(file);
             if (faults.isEmpty()) {
                 return printResult("No problems found. The file contains the log up to entry "
-                        + DatabaseCopier.readPosition(file).index());
+                        + DatabaseCopier.readPosition(file).index() + ". Sales: " + DatabaseCopier.countSales(file));
             }
             faults.forEach(this::reportFailure);
             return ExitCode.SOFTWARE;
