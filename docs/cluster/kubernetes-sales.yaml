@@ -96,6 +96,8 @@ items:
                 - server
                 - --id=$(ID)
                 - --peers=1=sales-1:7101,2=sales-2:7101,3=sales-3:7101
+                - --join
+                - --founds-only-with-all
                 - --bind=0.0.0.0:7101
                 - --data=/var/lib/regente/data
                 - --http=0.0.0.0:8101

@@ -234,7 +234,7 @@ public final class Main {
         String action = arguments.length == 0 ? "" : arguments[0];
         return switch (name) {
             case "server" -> MembersCommand.ACTIONS.contains(action);
-            case "node" -> action.matches("[a-z]+") && !action.equals("replace");
+            case "node" -> action.matches("[a-z][a-z-]*") && !action.equals("replace");
             default -> false;
         };
     }
@@ -248,6 +248,13 @@ public final class Main {
                 } catch (IllegalArgumentException e) {
                     err.println("regente " + name + ": " + describeError(e));
                     return ExitCode.USAGE;
+                }
+                if (List.of("node", "server").contains(name)
+                        && rest.length > 0
+                        && rest[0].equals(ForceAloneCommand.NAME)) {
+                    return configureCommandLine(
+                                    new CommandLine(new ForceAloneCommand()), "regente " + name + " " + rest[0])
+                            .execute(Arrays.copyOfRange(rest, 1, rest.length));
                 }
                 Object instance = isMembersCommand(name, rest) ? new MembersCommand(name) : instantiateCommand(command);
                 CommandLine line =

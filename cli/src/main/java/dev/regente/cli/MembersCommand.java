@@ -106,7 +106,7 @@ public final class MembersCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(),
                     "'" + word + "' is not an action: use " + String.join(", ", ACTIONS)
-                            + ", or replace for a lost disk");
+                            + ", or replace for a lost disk, or force-alone for a lost majority");
         }
         action = word;
     }

@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
             "  regente node --id 1 --peers 1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103 --data data/n1",
             "Without fixed machines: regente node --kubernetes, or regente node --database URL",
             "The members of a running cluster: regente node members --help (also add, remove, move)",
+            "If a majority of the voters is gone for good: regente node force-alone --help",
             "Exit codes: 1 the node has failed, or cannot start at this moment: start it again;",
             "2 it cannot start until somebody changes the command line, the configuration or the data;",
             "130 or 143 when stopped by Ctrl-C or a signal."
@@ -154,7 +155,7 @@ public final class NodeCommand implements Callable<Integer> {
         if (action != null) {
             int status =
                     new DiskReplacement(election, hasExistingVotes::get, System.out, System.err).awaitReplacement();
-            changeDataFilesOwner();
+            changeDataFilesOwner(node.data, "regente node replace");
             return status;
         }
         if (probe != null) {
@@ -178,14 +179,14 @@ public final class NodeCommand implements Callable<Integer> {
      * Makes the owner of the data directory the owner of all files in it. An administrator may run {@code regente node
      * replace} and so create these files, but the user who runs the node must be able to open them.
      */
-    private void changeDataFilesOwner() {
-        try (Stream<Path> files = Files.list(node.data)) {
+    static void changeDataFilesOwner(Path data, String command) {
+        try (Stream<Path> files = Files.list(data)) {
             for (Path file : files.toList()) {
                 AtomicFiles.giveToOwnerOfDirectory(file);
             }
         } catch (IOException e) {
-            System.err.println("regente node replace: could not change the owner of the files in " + node.data + " ("
-                    + e + "). Make the user that runs the node their owner.");
+            System.err.println(command + ": could not change the owner of the files in " + data + " (" + e
+                    + "). Make the user that runs the node their owner.");
         }
     }
 

@@ -163,13 +163,11 @@ class EditedSettingsIT {
             if (kind == 0) {
                 count("full stop");
                 List<Integer> peers = drawPeers(voters, id);
-                // Fewer voters than a majority may lack the latest term, and a node without a vote may be no member.
-                voters.stream()
-                        .filter(each -> !peers.contains(each))
-                        .takeWhile(
-                                each -> peers.stream().filter(voters::contains).count() <= voters.size() / 2)
-                        .forEach(peers::add);
+                List<Election> stopped = List.copyOf(running.values());
                 List.copyOf(running.keySet()).forEach(this::stop);
+                // Only a majority can apply the edit. A change of members may have been under way until now.
+                keepMajority(voters, peers);
+                stopped.forEach(node -> keepMajority(listVoters(node), peers));
                 for (int each : peers) {
                     start(each, peers, 1000, false);
                 }
@@ -187,6 +185,20 @@ class EditedSettingsIT {
                 stop(id);
                 start(id, peers, lease, joins);
             }
+        }
+
+        private void keepMajority(Set<Integer> voters, List<Integer> peers) {
+            voters.stream()
+                    .filter(each -> !peers.contains(each))
+                    .takeWhile(each -> peers.stream().filter(voters::contains).count() <= voters.size() / 2)
+                    .forEach(peers::add);
+        }
+
+        private Set<Integer> listVoters(Election node) {
+            return node.control().members().keySet().stream()
+                    .filter(member -> member.role() == Roster.Role.VOTER)
+                    .map(member -> member.id().number())
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
 
         /** Draws peers that have this node, and a running voter through which it can reach the cluster. */
@@ -238,10 +250,7 @@ class EditedSettingsIT {
                                     && done.add(found.group(1))) {
                                 count("printed command");
                                 steps.add(found.group(1));
-                                execute(ARGUMENT.matcher(found.group(1))
-                                        .results()
-                                        .map(word -> word.group(1) == null ? word.group() : word.group(1))
-                                        .toList());
+                                execute(splitArguments(found.group(1)));
                             }
                         }
                         return false;
@@ -300,9 +309,7 @@ class EditedSettingsIT {
                         voters.clear();
                         running.values().stream()
                                 .filter(Election::isLeader)
-                                .flatMap(leader -> leader.control().members().keySet().stream())
-                                .filter(member -> member.role() == Roster.Role.VOTER)
-                                .forEach(member -> voters.add(member.id().number()));
+                                .forEach(leader -> voters.addAll(listVoters(leader)));
                         return !voters.isEmpty()
                                 && areReady(voters.stream()
                                         .filter(running::containsKey)
@@ -331,6 +338,13 @@ class EditedSettingsIT {
         public void close() {
             running.values().forEach(Election::close);
         }
+    }
+
+    static List<String> splitArguments(String command) {
+        return ARGUMENT.matcher(command)
+                .results()
+                .map(word -> word.group(1) == null ? word.group() : word.group(1))
+                .toList();
     }
 
     private String readLog() {

@@ -69,6 +69,7 @@ class ReferenceTest {
             collect("regente " + command.name(), new CommandLine(Main.instantiateCommand(command)), all);
             if (command.name().equals("node")) {
                 collect("regente node members", new CommandLine(new MembersCommand("node")), all);
+                collect("regente node force-alone", new CommandLine(new ForceAloneCommand()), all);
             }
         }
         StringBuilder page = new StringBuilder();

@@ -62,6 +62,8 @@ final class Callbacks {
     MembershipPermissions memberRights = MembershipPermissions.ALL;
     /** See {@link ElectionBuilder#joinIfRunning}. */
     boolean joins;
+    /** See {@link ElectionBuilder#foundsOnlyWithAll}. */
+    boolean foundsOnlyWithAll;
     /** The requests that the election's state machine receives at each start, before any network message. */
     final List<ElectionAsk> firstRequests = new ArrayList<>();
 
@@ -114,6 +116,7 @@ final class Callbacks {
         copy.service = service;
         copy.memberRights = memberRights;
         copy.joins = joins;
+        copy.foundsOnlyWithAll = foundsOnlyWithAll;
         copy.firstRequests.addAll(firstRequests);
         return copy;
     }

@@ -340,6 +340,18 @@ public final class ElectionBuilder {
     }
 
     /**
+     * Lets a node with a new data directory found a cluster only when every voter in its peers has answered that it is
+     * new too. By default a majority is enough, so new nodes that come up before an existing cluster found a second one.
+     * The first start then needs all voters; later starts are not affected, so all nodes can keep this setting.
+     *
+     * <p>{@link #build} refuses the setting with a lease store and at {@link Safety#CLASSIC}, where nothing is founded.
+     */
+    public ElectionBuilder foundsOnlyWithAll() {
+        callbacks.foundsOnlyWithAll = true;
+        return this;
+    }
+
+    /**
      * Restricts who may change the {@linkplain Members member list}: only a client whose certificate names one of these
      * node numbers. By default every certificate is allowed to, except the certificates of removed nodes. The numbers
      * need not belong to members of the cluster. The leader enforces this setting, so set it on all nodes. Needs {@link
@@ -540,7 +552,7 @@ public final class ElectionBuilder {
             throw new IllegalArgumentException("--members-changed-by (membersChangedBy() in code) needs certificates:"
                     + " a shared key does not identify who requests a change");
         }
-        checkJoinIsPossible(false);
+        checkFoundingSettings(false);
         LocalElection single = new LocalElection("", createConfig(), callbacks.copy(), List.copyOf(attachments));
         return new Election(new SingleElectionNode(single, createWarmUpAction()), single);
     }
@@ -572,13 +584,17 @@ public final class ElectionBuilder {
                     + ": cannot be used with buildNode(). Set callbacks on node.election(name);"
                     + " for attachments and other single-election settings, use build()");
         }
-        checkJoinIsPossible(true);
+        checkFoundingSettings(true);
         ElectionConfig config = createConfig();
         callbacks.checkSupportedAtSafetyLevel(config.safety());
         return new ElectionNode(new NamedElectionsNode<>(config, callbacks.copy(), createWarmUpAction()));
     }
 
-    private void checkJoinIsPossible(boolean hasNamedElections) {
+    private void checkFoundingSettings(boolean hasNamedElections) {
+        checkArgument(
+                !callbacks.foundsOnlyWithAll || (store == null && safety != Safety.CLASSIC),
+                "--founds-only-with-all (foundsOnlyWithAll() in code): with a lease store or the safety level classic, no"
+                        + " majority founds a cluster; remove this setting");
         if (!callbacks.joins) {
             return;
         }

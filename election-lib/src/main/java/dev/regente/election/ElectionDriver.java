@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 class ElectionDriver implements KernelSetup.Listener {
     /** The store in which the only election of a node keeps its votes. */
-    static final String TERM_STORE = Attachment.ELECTION + "-" + TermRecord.STORE;
+    static final String TERM_STORE = TermRecord.SINGLE_ELECTION_FILE;
 
     static final Log LOG = Log.of("dev.regente.election.Election");
     /**

@@ -1,5 +1,6 @@
 package dev.regente.election;
 
+import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.founding.Decision;
 import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.founding.FoundingKernel;
@@ -22,6 +23,8 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.runtime.FoundingHost;
 import dev.regente.election.runtime.KernelSetup;
 import dev.regente.election.runtime.NodeLoop;
+import dev.regente.election.storage.NodeStorage;
+import dev.regente.election.storage.StorageException;
 import dev.regente.election.storage.Store;
 import dev.regente.election.tcp.Address;
 import java.time.Duration;
@@ -55,8 +58,12 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
     private final NodeLoop loop;
     private final FoundingHost host;
     private final LoopTimer adviceTimer;
-    /** Whether the node has named elections whose votes were stored by a release that did not store the voters. */
+    /** Whether the node has named elections that have voted, or that a release without stored voters has opened. */
     private final boolean hasEarlierRows;
+
+    private final boolean isCopy;
+    /** See {@link FoundingAsk.Progress#term}. */
+    private long highestTerm;
 
     private volatile @Nullable Decision decision;
     /** The members with which the elections run, until a leader changes them. */
@@ -64,15 +71,20 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
 
     private final Map<String, String> lastLogged = new TreeMap<>();
 
-    /** Creates the driver, and adds its kernel to a node that has not started. */
-    FoundingDriver(
-            ElectionConfig config, FoundingSettings settings, Store store, boolean hasEarlierRows, NodeLoop loop) {
+    /** Creates the driver, and adds its kernel to a node that has not started. Blocks. */
+    FoundingDriver(ElectionConfig config, FoundingSettings settings, NodeStorage storage, NodeLoop loop)
+            throws StorageException {
         this.config = config;
         this.settings = settings;
         this.messages = new FoundingMessages(config, settings);
         this.changes = new AutomaticMemberChanges(
                 config.self(), new NetworkSettings(config).createAdminTransport(config.self()));
-        this.hasEarlierRows = hasEarlierRows;
+        List<Store> rows = storage.listRows();
+        rows.forEach(row -> row.takeRestored()
+                .forEach(votes -> onTerm(TermRecord.fromValue(votes).promisedTerm())));
+        this.hasEarlierRows = highestTerm > 0 || (!rows.isEmpty() && !storage.hasStore(FoundingKernel.STORE));
+        Store store = storage.openJournal(FoundingKernel.STORE, record -> false);
+        this.isCopy = store.copyId() != 0;
         this.loop = loop;
         this.adviceTimer = loop.timers().createTimer(this::logAdvice);
         this.members = config.members();
@@ -90,7 +102,8 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
         } else if (hasNamedElections || config.data().isEmpty()) {
             changes = FoundingSettings.Changes.AT_FULL_STOP;
         }
-        FoundingSettings.Disk disk = FoundingSettings.Disk.ORDINARY;
+        FoundingSettings.Disk disk =
+                config.data().isEmpty() ? FoundingSettings.Disk.NONE : FoundingSettings.Disk.ORDINARY;
         if (builder.firstRequests.contains(new ElectionAsk.NewCluster())) {
             disk = FoundingSettings.Disk.RESTORED;
         } else if (builder.firstRequests.stream().anyMatch(ElectionAsk.Replace.class::isInstance)) {
@@ -105,7 +118,9 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
                 !attachments.isEmpty(),
                 disk,
                 builder.joins,
-                Math.min(lookNanos, MAX_LOOK_NANOS));
+                builder.foundsOnlyWithAll,
+                Math.min(lookNanos, MAX_LOOK_NANOS),
+                config.createSettings().barrierNanos());
     }
 
     @Override
@@ -139,6 +154,11 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
     }
 
     @Override
+    public void onTerm(long term) {
+        highestTerm = Math.max(highestTerm, term);
+    }
+
+    @Override
     public void beforeStart() {
         Optional<FoundingAsk.VotedBefore> earlier = hasEarlierRows
                 ? Optional.of(new FoundingAsk.VotedBefore(Set.of()))
@@ -150,14 +170,14 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
     public FoundingAsk.Progress readProgress() {
         boolean hasVoted = false;
         for (MajorityDriver each : elections) {
-            FoundingAsk.Progress progress = each.readProgress();
+            FoundingAsk.Progress progress = each.readProgress(highestTerm);
             // Only a node's single election can have changed members.
             if (progress.leader() != null || !progress.changed().isUnknown()) {
                 return progress;
             }
             hasVoted |= progress.hasVoted();
         }
-        return new FoundingAsk.Progress(null, hasVoted, Voters.UNKNOWN);
+        return new FoundingAsk.Progress(null, hasVoted, Voters.UNKNOWN, highestTerm);
     }
 
     @Override
@@ -177,23 +197,27 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
         Decision next = (Decision) notice;
         decision = next;
         Plan plan = next.plan();
-        // A sole voter that has lost its changes of members must meet its cluster, to learn that it is stale (R15).
-        boolean isAlone = !next.hasChangedMembers() && plan.voters().members().size() == 1;
         host.setLineage(
-                isAlone ? "" : plan.lineage().id(),
-                plan.hold() != Plan.Hold.NONE || plan.basis() != Plan.Basis.OWN || next.awaitsVote());
+                next.greetedLineage(),
+                plan.hold() != Plan.Hold.NONE
+                        || plan.basis() != Plan.Basis.OWN
+                        || next.edit().awaitsVote());
         List<Member> planned = listMembers(plan.voters());
         if (!next.hasChangedMembers() && !planned.equals(members)) {
             members = planned;
             host.changeVoters(
                     new Configuration(0, 0, planned).toRoster(config.self()),
                     ElectionConfig.formatNodeNumbers(plan.voters().order()),
-                    settings.mayConnectWith(plan.voters()) ? collectPeers(planned) : Map.of());
+                    settings.mayConnectWith(plan.voters()) ? collectPeers(planned, next.isMovedCopy()) : Map.of());
+        }
+        if (plan.isStoppedForGood()) {
+            // Otherwise a new node could adopt this node's outdated members.
+            host.leaveCluster();
         }
         List.copyOf(elections).forEach(this::applyTo);
         Map<NodeId, String> voters = new TreeMap<>();
-        plan.voters().members().forEach(each -> voters.put(each.id(), each.address()));
-        changes.pursue(chooseChange(next), voters);
+        next.edit().voters().members().forEach(each -> voters.put(each.id(), each.address()));
+        changes.pursue(chooseChange(next), next.isMovedCopy() ? settings.listAddresses() : voters);
         logAtOnce(next);
         adviceTimer.start(ADVICE_DELAY_NANOS);
     }
@@ -203,6 +227,7 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
         if (last != null) {
             boolean mayFound =
                     last.plan().hold() == Plan.Hold.NONE && last.plan().basis() != Plan.Basis.SEEN;
+            election.raiseTermFloor(last.termFloor());
             election.participate(members, messages.describeHold(last, wasRemoved()), mayFound);
         }
     }
@@ -221,20 +246,30 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
         return all;
     }
 
-    private Map<NodeId, Address> collectPeers(List<Member> all) {
+    @Override
+    public Map<NodeId, Address> selectPeers(List<Member> changed) {
+        return collectPeers(changed, isCopy && settings.isMovedFrom(changed));
+    }
+
+    private Map<NodeId, Address> collectPeers(List<Member> all, boolean isMovedCopy) {
         Map<NodeId, Address> peers = new TreeMap<>();
-        all.forEach(each -> peers.put(each.id(), Address.parse(each.address())));
+        for (Member each : all) {
+            String address = isMovedCopy ? settings.listAddresses().get(each.id()) : each.address();
+            if (address != null) {
+                peers.put(each.id(), Address.parse(address));
+            }
+        }
         peers.remove(config.self());
         return peers;
     }
 
     private MemberRequest.@Nullable Change chooseChange(Decision next) {
-        if (!next.toRemove().isEmpty()) {
-            return new MemberRequest.Remove(next.toRemove().iterator().next(), false);
+        if (!next.edit().toRemove().isEmpty()) {
+            return new MemberRequest.Remove(next.edit().toRemove().iterator().next(), false);
         }
-        boolean unlessRemoved = next.join() == Decision.Join.UNLESS_REMOVED;
+        boolean unlessRemoved = next.edit().join() == Decision.Join.UNLESS_REMOVED;
         // The leader checks this too, unless it runs release 0.6.
-        if (next.join() == Decision.Join.NO || (unlessRemoved && wasRemoved())) {
+        if (next.edit().join() == Decision.Join.NO || (unlessRemoved && wasRemoved())) {
             return null;
         }
         Member self = config.toMemberWithAddress(config.roster().member(config.self()));
@@ -252,9 +287,9 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
         Plan.Hold hold = next.plan().hold();
         String held = hold == Plan.Hold.LOOKING ? "" : messages.describeHold(next, wasRemoved());
         logIfNew("hold", held, line -> {
-            if (hold == Plan.Hold.FOUNDED_APART || hold == Plan.Hold.LEFT_BEHIND) {
+            if (next.plan().isStoppedForGood() || hold == Plan.Hold.LEFT_BEHIND || hold == Plan.Hold.OTHER_CLUSTER) {
                 LOG.error("Node {} neither leads nor votes: {}.", self, line);
-            } else if (chooseChange(next) != null) {
+            } else if (chooseChange(next) != null || hold == Plan.Hold.AWAITS_FOUNDERS) {
                 LOG.info("Node {} does not vote yet: {}.", self, line);
             } else {
                 LOG.warn("Node {} does not vote: {}.", self, line);
@@ -266,19 +301,14 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
 
     private void logAtOnce(Decision next) {
         int self = config.self().number();
-        logIfNew("dropped", messages.describeDroppedVoters(next.plan()), line -> LOG.warn("Node {}: {}.", self, line));
+        logIfNew("founded", messages.describeFounding(next), line -> LOG.info("Node {} {}.", self, line));
         logIfNew("foreign", messages.describeForeignCluster(next), line -> LOG.error("Node {}: {}.", self, line));
-        logIfNew(
-                "changes",
-                ElectionConfig.formatNodeNumbers(
-                        next.unfinished().isEmpty()
-                                ? List.of()
-                                : settings.voters().order()),
-                line -> LOG.info(
-                        "Node {}: the peers were edited while the cluster was stopped, so its leader changes the voters"
-                                + " to {}, one at a time.",
-                        self,
-                        line));
+        if (!next.edit().agreed().isEmpty()) {
+            logIfNew(
+                    "changes",
+                    "a majority of the voters has the same edit of the peers, so the leader changes the voters, one at a time",
+                    line -> LOG.info("Node {}: {}.", self, line));
+        }
     }
 
     private void logIfNew(String topic, String line, Consumer<String> log) {

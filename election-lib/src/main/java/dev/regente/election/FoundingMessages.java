@@ -6,6 +6,7 @@ import dev.regente.election.founding.Plan;
 import dev.regente.election.founding.Voters;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.LogPhrases;
+import dev.regente.election.members.MemberClient;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import java.nio.file.Path;
@@ -24,27 +25,42 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
         Plan plan = decision.plan();
         String nodes = LogPhrases.formatNodes(List.copyOf(plan.concerned()));
         return switch (plan.hold()) {
-            case NONE -> decision.awaitsVote() ? describeWait(decision, wasRemoved) : "";
+            case NONE -> decision.edit().awaitsVote() ? describeWait(decision, wasRemoved) : "";
             case LOOKING -> ElectionAsk.Participate.LOOKING;
             case REFUSED ->
-                "it has found a cluster of this name that runs with other settings"
+                "it has found a cluster of this name that has stopped, or runs with other settings"
                         + (plan.concerned().isEmpty() ? "" : " (" + nodes + ")")
-                        + ", so it founds no second one. Give this node that cluster's peers, or stop all nodes and"
+                        + ", so it founds no second one. Follow the log of that cluster, or stop all nodes and"
                         + " start them with the same peers" + describeWayOut();
+            case AWAITS_FOUNDERS ->
+                "it founds a cluster only when all voters have answered that they are new. It is waiting for " + nodes
+                        + " to start with the same peers";
             case AWAITS_VOTERS ->
                 "its settings name other voters than those with which it has run (" + formatIds(plan.voters())
                         + "). The new voters apply once these run with the same peers: " + nodes
-                        + ". If a node is lost for good, take it out of the peers. If it runs, but never joined the"
-                        + " previous voters, restart the others with peers that omit it, and then all nodes with the"
-                        + " full list";
+                        + ". To withdraw the edit, start all nodes with the previous peers";
+            case WITHDRAWS_EDIT ->
+                "it has given up the voters " + formatIds(plan.voters()) + " for an earlier edit of the peers, which "
+                        + nodes
+                        + " may have applied. Start all of those with the same peers as this node. If one is gone for"
+                        + " good, " + describeForce();
             case NEEDS_OWN_VOTERS ->
-                "the cluster runs with other voters (" + nodes + ") than this node's settings name. " + FULL_STOP;
+                "the cluster runs with other voters (" + nodes + ") than this node's settings name. " + FULL_STOP
+                        + ". If that changes nothing, first start those voters once with peers that name just them";
             case LEFT_BEHIND ->
                 "the cluster has gone on with other voters (" + nodes + ") while this node was stopped. "
-                        + describeRescue();
+                        + describeRejoin() + ". If the other side is the wrong one, stop it instead";
+            case DROPPED ->
+                "'force-alone' has dropped it from the cluster, which has gone on with other voters (" + nodes + "). "
+                        + describeRejoin();
+            case OTHER_CLUSTER ->
+                "a second cluster of this name, which was founded apart from its own, runs on " + nodes + ". "
+                        + describeRejoin() + ". To keep this side instead, do that with the other nodes, or stop them"
+                        + " and restart this one";
             case FOUNDED_APART ->
-                "its cluster was founded apart from, or has split off from, a larger one of the same name, whose voters are "
-                        + nodes + ", so it has stopped for good. " + describeRescue();
+                "release 0.7 has stopped it, because its cluster was founded apart from a larger one, whose voters are "
+                        + nodes + ". " + describeRejoin() + ". To keep this side instead, stop the other cluster, "
+                        + describeForce();
             case CANNOT_WRITE -> "it cannot store its voters. Fix the disk, and restart the node";
         };
     }
@@ -54,100 +70,141 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
         String found = "a cluster of this name runs with the voters " + formatIds(running)
                 + ", so this node waits to be added. ";
         String remedy;
-        if (wasRemoved && decision.join() != Decision.Join.INVITED) {
+        if (wasRemoved && decision.edit().join() != Decision.Join.INVITED) {
             remedy = "A node of its number was removed, so it does not return by itself. Give it a new number, or run "
                     + formatAddCommand(config.self(), running);
-        } else if (decision.join() != Decision.Join.NO) {
+        } else if (decision.edit().join() != Decision.Join.NO) {
             remedy = "It is asking the leader to add it";
         } else if (settings.changes() == FoundingSettings.Changes.BY_LEADER) {
-            remedy = "Start it with --join (joinIfRunning() in code), or run "
-                    + formatAddCommand(config.self(), running);
+            remedy =
+                    "That happens by itself once the peers of a majority of them newly list it. Otherwise start it with"
+                            + " --join (joinIfRunning() in code), or run "
+                            + formatAddCommand(config.self(), running);
         } else {
-            remedy = FULL_STOP;
+            remedy = describeFixedVoters();
         }
         return found + remedy + describeWayOut();
     }
 
     private String describeWayOut() {
         return config.data()
-                .map(data -> ". If that cluster is gone for good, stop this node, and move " + data + " away")
+                .map(data -> ". If that cluster is gone for good, stop this node, and move " + data
+                        + " away; it holds nothing that this node has not copied from that cluster")
                 .orElse(". If that cluster is gone for good, restart this node");
     }
 
-    private String describeRescue() {
-        return "What this node has accepted may exist nowhere else. Stop it, and move its data directory away. Then"
-                + " start it with the other cluster's peers, and copy the data back through the application. For a"
-                + " sales server, see \"Bring sales back\" in the manual";
+    private String describeFixedVoters() {
+        return config.data().isPresent()
+                ? FULL_STOP
+                : "The new peers apply once all their voters run with them, and the other voters have stopped. If they"
+                        + " keep no majority of the cluster's voters, stop all its nodes, and start them with the same peers";
+    }
+
+    private String describeRejoin() {
+        return config.data().isEmpty()
+                ? "To join the other side, restart this node with that side's peers"
+                : MemberClient.CHECK_DATA
+                        + ". To join the other side, stop this node, move its data directory away, and"
+                        + " start it with that side's peers and itself";
+    }
+
+    private String describeForce() {
+        return config.data()
+                .map(data -> "stop this node, and run 'regente node force-alone" + formatFile("--data", data)
+                        + formatSecurityOptions(config.self()) + "', which says what may be lost, and asks")
+                .orElse("stop all nodes, and start them with the same peers");
     }
 
     /** Returns a warning if the node votes with other voters than its settings name; otherwise an empty text. */
     String describeUnusedSettings(Decision decision) {
-        Voters running = decision.plan().voters();
+        Decision.Edit edit = decision.edit();
+        Voters running = edit.voters();
         Voters wanted = settings.voters();
-        if (decision.plan().hold() != Plan.Hold.NONE
-                || decision.awaitsVote()
-                || !decision.unfinished().isEmpty()
+        Plan.Hold hold = decision.plan().hold();
+        if ((hold != Plan.Hold.NONE && hold != Plan.Hold.NEEDS_OWN_VOTERS)
+                || edit.awaitsVote()
                 || settings.hasVoters(running)) {
             return "";
-        } else if (decision.hasChangedMembers()
-                && (!decision.isEditedAfterChange() || running.ids().equals(wanted.ids()))) {
-            // The list of peers no longer counts, so it may be outdated. Only this node's own vote is worth a warning.
-            return wanted.contains(config.self()) && !running.contains(config.self())
-                    ? "this node is configured as a voter, but the stored list of members gives it no vote. To make it"
-                            + " a voter, run " + formatAddCommand(config.self(), running)
-                    : "";
         }
         String found = "its settings name the voters " + formatIds(wanted) + ", but it goes on with the cluster's: "
                 + formatIds(running) + ". ";
-        if (running.ids().equals(wanted.ids())) {
-            return found + "To change the order of the ring, stop all nodes, and start them with the same peers";
+        if (wanted.contains(config.self()) && !running.contains(config.self())) {
+            return edit.join() == Decision.Join.INVITED
+                    ? ""
+                    : "this node is configured as a voter, but the stored list of members gives it no vote. To make it"
+                            + " a voter, run " + formatAddCommand(config.self(), running);
+        } else if (running.ids().equals(wanted.ids())) {
+            return describeRingOrder(decision, found);
+        } else if (!edit.silent().isEmpty() && (edit.isBacked() || !running.hasMajorityAmong(wanted.ids()))) {
+            return found + describeMissingMajority(decision);
+        } else if (!edit.isBacked() || !edit.agreed().isEmpty() || hold != Plan.Hold.NONE) {
+            // A list that only lags behind the commands of an operator is no edit.
+            return "";
         } else if (settings.changes() != FoundingSettings.Changes.BY_LEADER) {
-            return found + FULL_STOP;
+            return found + describeFixedVoters();
         }
         List<String> commands = new ArrayList<>();
         wanted.without(running).forEach(id -> commands.add(formatAddCommand(id, running)));
         running.without(wanted).forEach(id -> commands.add(formatCommand("remove " + id.number(), running)));
-        return found + "To change them, run " + String.join(", then ", commands);
+        return found + "The edit applies once a majority of those has it too. To change them now, run "
+                + String.join(", then ", commands);
     }
 
-    /** Returns what an edit at a full stop is waiting for; an empty text if none is unfinished. */
+    private static String describeRingOrder(Decision decision, String found) {
+        if (!decision.hasChangedMembers()) {
+            return found + "To change the order of the ring, stop all nodes, and start them with the same peers";
+        }
+        return decision.edit().isReordered()
+                ? found + "The members have changed, so the peers no longer order the ring. To move a node to its end,"
+                        + " remove the node and add it again"
+                : "";
+    }
+
+    private String describeMissingMajority(Decision decision) {
+        return "There is no leader, because only a majority of those can elect one or change the voters, and no answer comes from "
+                + LogPhrases.formatNodes(decision.edit().silent())
+                + (decision.isMovedCopy()
+                        ? ". Its data directory is a copy from another address, so it dials only its peers"
+                        : "")
+                + ". Start the missing voters, which loses nothing. If they are gone for good, " + describeForce();
+    }
+
+    /** Returns what an edit that a majority backs is waiting for; an empty text if there is none. */
     String describeUnfinishedEdit(Decision decision) {
-        if (decision.unfinished().isEmpty()) {
+        if (decision.edit().agreed().isEmpty()) {
             return "";
         }
         Voters running = decision.plan().voters();
         List<NodeId> leaving =
-                decision.unfinished().stream().filter(running::contains).toList();
-        List<NodeId> joining = decision.unfinished().stream()
+                decision.edit().agreed().stream().filter(running::contains).toList();
+        List<NodeId> joining = decision.edit().agreed().stream()
                 .filter(id -> !running.contains(id))
                 .toList();
         String removals = leaving.stream()
                 .map(id -> formatCommand("remove " + id.number(), running))
                 .collect(Collectors.joining(", then "));
         String waiting = "the voters are " + formatIds(running) + " so far. The edit of the peers is waiting for ";
-        if (2 * leaving.size() >= running.members().size()) {
-            return waiting + "a leader, because the members have changed before, and the voters that remain are no"
-                    + " majority. Start " + LogPhrases.formatNodes(leaving) + " again, and then run " + removals;
-        } else if (!joining.isEmpty()) {
+        if (!joining.isEmpty()) {
             return waiting + LogPhrases.formatNodes(joining) + " to start with the same peers and join";
         }
-        return waiting + "the leader to remove " + LogPhrases.formatNodes(leaving) + ". If that does not happen, run "
+        return waiting + LogPhrases.formatNodes(leaving)
+                + " to stop, because the leader removes no running voter by itself." + " To do that now, run "
                 + removals;
     }
 
-    /** Returns a warning if the node drops a majority of its voters; otherwise an empty text. */
-    String describeDroppedVoters(Plan plan) {
-        return plan.hold() != Plan.Hold.NONE || plan.concerned().isEmpty()
+    /** Says which voters were missing when this node founded its cluster; an empty text if none was. */
+    String describeFounding(Decision decision) {
+        return decision.foundedWithout().isEmpty()
                 ? ""
-                : "it goes on without " + LogPhrases.formatNodes(plan.concerned())
-                        + ", which its settings no longer list."
-                        + " The remaining voters were no majority, so they may lack the latest data, and give out a token"
-                        + " again. If that is a mistake, stop this node now";
+                : "has founded a new cluster without an answer from "
+                        + LogPhrases.formatNodes(decision.foundedWithout())
+                        + ". If a cluster already exists there, this is a second one; --founds-only-with-all"
+                        + " (foundsOnlyWithAll() in code) rules that out";
     }
 
     /** Returns the error for a node that has met another cluster of its name; otherwise an empty text. */
     String describeForeignCluster(Decision decision) {
-        if (decision.foreign().isEmpty() || decision.plan().hold() == Plan.Hold.FOUNDED_APART) {
+        if (decision.foreign().isEmpty() || decision.plan().isStoppedForGood()) {
             return "";
         }
         Voters theirs = decision.foreign().values().iterator().next();
@@ -155,8 +212,9 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
                 + ", was founded apart from this one, whose voters are "
                 + formatIds(decision.plan().voters()) + ". It was met on "
                 + LogPhrases.formatNodes(List.copyOf(decision.foreign().keySet()))
-                + ". The two share no data, and may have given out the same tokens. Stop the nodes of one of them,"
-                + " save their data, and add them to the other with empty data directories";
+                + ". The two share no data, and may have given out the same tokens. If they are meant to be separate, correct"
+                + " the peers that name the other. Otherwise stop the nodes of one of them, and add them to the other with"
+                + " empty data directories. " + MemberClient.CHECK_DATA;
     }
 
     private static String formatIds(Voters voters) {

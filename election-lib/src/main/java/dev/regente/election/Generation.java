@@ -2,7 +2,6 @@ package dev.regente.election;
 
 import dev.regente.election.eligibility.EligibilityCheckPool;
 import dev.regente.election.eligibility.EligibilityWatch;
-import dev.regente.election.founding.FoundingKernel;
 import dev.regente.election.founding.FoundingSettings;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Roster;
@@ -20,7 +19,6 @@ import dev.regente.election.runtime.KernelSetup;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.NodeStorage;
 import dev.regente.election.storage.StorageException;
-import dev.regente.election.storage.Store;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
 import java.nio.file.Files;
@@ -156,9 +154,7 @@ final class Generation implements NodeLoop.Owner {
         if (config.leaseStore() == null
                 && config.safety() != Safety.CLASSIC
                 && !config.cluster().equals(MeshConfig.WARM_UP)) {
-            boolean hasEarlierRows = storage.hasRows() && !storage.hasStore(FoundingKernel.STORE);
-            Store voters = storage.openJournal(FoundingKernel.STORE, record -> false);
-            founding = new FoundingDriver(config, settings, voters, hasEarlierRows, loop);
+            founding = new FoundingDriver(config, settings, storage, loop);
         }
     }
 

@@ -43,6 +43,12 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
         /** Called when the leader or the members of an election have changed. */
         void onElectionProgress();
 
+        /** Called after each event of an election, with the highest term in which that has voted. */
+        void onTerm(long term);
+
+        /** Returns the addresses at which this node may dial these changed members. */
+        Map<NodeId, Address> selectPeers(List<Member> members);
+
         /** Returns the reachable nodes of another cluster of this name. Thread-safe. */
         Set<NodeId> listForeignNodes();
     }
@@ -64,6 +70,8 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     private ElectionAsk.Participate participation;
     /** The promised term when this election was first asked for its progress after its start; negative before that. */
     private long firstTerm = -1;
+
+    private long termFloor;
 
     private List<String> warnings = List.of();
 
@@ -106,7 +114,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
                         Set.copyOf(stored.disk().peers().listNodes())));
     }
 
-    FoundingAsk.Progress readProgress() {
+    FoundingAsk.Progress readProgress(long highestTerm) {
         TermRecord stored = kernel.termRecord();
         if (stored.boot() > 0 && firstTerm < 0) {
             firstTerm = stored.promisedTerm();
@@ -114,7 +122,8 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
         return new FoundingAsk.Progress(
                 kernel.leader(),
                 firstTerm >= 0 && stored.promisedTerm() > firstTerm,
-                changed == null ? Voters.UNKNOWN : new Voters(changed.members()));
+                changed == null ? Voters.UNKNOWN : new Voters(changed.members()),
+                Math.max(highestTerm, stored.promisedTerm()));
     }
 
     final boolean isHeld() {
@@ -123,6 +132,13 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
 
     boolean wasRemoved() {
         return changed != null && changed.history().removed().contains(config.self());
+    }
+
+    void raiseTermFloor(long term) {
+        if (term > termFloor) {
+            termFloor = term;
+            ask(new ElectionAsk.TermFloor(term));
+        }
     }
 
     /** Passes an {@link ElectionAsk.Participate} to the kernel, and tells the attached kernels of other voters. */
@@ -200,6 +216,9 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
 
     @Override
     public void afterEvent(long nanos) {
+        if (founding.isPresent()) {
+            founding.get().onTerm(kernel.termRecord().promisedTerm());
+        }
         long waitNanos = kernel.remainingWaitAfterRestartNanos(nanos);
         VotingReport now =
                 new VotingReport(kernel.findObstacle(), kernel.hasVote(), waitNanos == 0 ? 0 : nanos + waitNanos);
@@ -329,7 +348,11 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
             warnings = overrides;
             overrides.forEach(line -> LOG.warn("{}: {}", self, line));
         }
-        loop().changeMembers(roster, peers, isMember);
+        loop().changeMembers(
+                        roster,
+                        founding.map(it -> it.selectPeers(configuration.members()))
+                                .orElse(peers),
+                        isMember);
         changed = configuration;
         attachments.forEach(attachment -> attachment.notifyMembersChanged(roster, change.isFirstDisk()));
     }

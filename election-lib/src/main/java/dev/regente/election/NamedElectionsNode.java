@@ -1,5 +1,6 @@
 package dev.regente.election;
 
+import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.ReplacementAdvice;
 import dev.regente.election.runtime.NamedElectionHost;
@@ -24,7 +25,7 @@ import java.util.function.Consumer;
  */
 final class NamedElectionsNode<E> extends Node {
     /** The name of the shared channel and of the file of votes. */
-    private static final String SHARED = "elections";
+    private static final String SHARED = TermRecord.NAMED_ELECTIONS_FILE;
 
     private record OpenElection<E>(LocalElection election, E handle) {}
 

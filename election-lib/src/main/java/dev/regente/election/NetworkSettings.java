@@ -3,17 +3,14 @@ package dev.regente.election;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.Durations;
+import dev.regente.election.members.AdminTransport;
 import dev.regente.election.members.MemberClient;
-import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.CredentialSource;
-import dev.regente.election.security.Credentials;
 import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.security.TlsFiles;
 import dev.regente.election.tcp.Address;
-import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.wire.LeaseTimes;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -99,44 +96,8 @@ record NetworkSettings(ElectionConfig config) {
 
     /** Returns the connection of an admin client that authenticates with the credentials of {@code node}. */
     MemberClient.Transport createAdminTransport(NodeId node) {
-        Optional<CredentialSource> credentials =
-                createCredentialSource().map(source -> new NodeCredentials(source, node));
-        return (asked, address, question) ->
-                AdminRequest.send(createAdminMeshConfig(credentials, asked, address), question);
-    }
-
-    private MeshConfig createAdminMeshConfig(Optional<CredentialSource> credentials, NodeId node, String address) {
-        return new MeshConfig(
-                config.cluster(),
-                AdminRequest.ASKER,
-                Address.parse("127.0.0.1:0"),
-                Map.of(node, Address.parse(address)),
-                1,
-                1,
-                Map.of(),
-                "",
-                List.of(),
-                config.insecure() || credentials.isPresent(),
-                credentials,
-                MeshConfig.Times.forRoundTrip(config.timeout().toNanos()));
-    }
-
-    /** Loads the credentials of a node for an admin client that authenticates as that node. */
-    private record NodeCredentials(CredentialSource source, NodeId node) implements CredentialSource {
-        @Override
-        public boolean encrypts() {
-            return source.encrypts();
-        }
-
-        @Override
-        public List<Path> files() {
-            return source.files();
-        }
-
-        @Override
-        public Credentials load(String itsCluster, NodeId asker) throws CredentialException {
-            return source.load(itsCluster, node);
-        }
+        return new AdminTransport(
+                config.cluster(), node, createCredentialSource(), config.insecure(), config.timeout());
     }
 
     /**

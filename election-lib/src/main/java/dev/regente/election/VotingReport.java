@@ -3,6 +3,7 @@ package dev.regente.election;
 import dev.regente.election.VotingState.Kind;
 import dev.regente.election.confirmation.NonVoting;
 import dev.regente.election.loop.LogPhrases;
+import dev.regente.election.members.MemberClient;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +53,8 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
                         Kind.STALE_DISK,
                         "its data directory is stale. It was old or empty when the node started, and " + nodes
                                 + " has a newer list of members. Writes that this node has accepted since then, with"
-                                + " tokens up to " + obstacle.number() + ", exist only here. Save them, move the data"
-                                + " directory away, and run " + replace);
+                                + " tokens up to " + obstacle.number() + ", exist only here. " + MemberClient.CHECK_DATA
+                                + ". Then move the data directory away, and run " + replace);
             case REPLACES_AS_ONLY_VOTER -> describeReplacementWithoutVoters("the only voter");
             case REPLACES_AS_OBSERVER -> describeReplacementWithoutVoters("an observer");
             case RESTORED ->

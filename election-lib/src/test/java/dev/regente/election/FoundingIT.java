@@ -3,12 +3,15 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.members.StoppedNode;
 import dev.regente.election.observe.Health;
 import dev.regente.election.runtime.CapturedLog;
 import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.tcp.LoopbackPorts;
+import java.net.InetSocketAddress;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +25,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 
 /** Tests the rules for founding a cluster over real sockets and disks, also beside nodes of release 0.6. */
@@ -201,16 +206,80 @@ class FoundingIT {
         }
     }
 
-    /** The nodes that return have the lineage from before the voters were replaced. */
     @ParameterizedTest
-    @CsvSource({"3, 1, 2", "5, 2, 3", "5, 1, 3"})
-    void nodesThatWereLeftOutReturnAtAFullStop(int all, int remaining, int last) throws Exception {
-        for (int size : List.of(all, remaining, last)) {
-            restartAll(IntStream.rangeClosed(1, size).toArray());
-            awaitReady(IntStream.rangeClosed(1, size).boxed().toArray(Integer[]::new));
+    @CsvSource({"3, 1, 2", "5, 2, 3"})
+    void minorityWaitsUntilTheOthersReturn(int all, int remaining, int last) throws Exception {
+        restartAll(IntStream.rangeClosed(1, all).toArray());
+        awaitReady(IntStream.rangeClosed(1, all).boxed().toArray(Integer[]::new));
+        try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
+            restartAll(IntStream.rangeClosed(1, remaining).toArray());
+            await(() -> log.has("'regente node force-alone --data "), () -> log.lines);
+            assertThat(elections.values()).noneMatch(Election::isLeader);
         }
+        restartAll(IntStream.rangeClosed(1, last).toArray());
+        awaitReady(IntStream.rangeClosed(1, last).boxed().toArray(Integer[]::new));
+        assertThat(tokens).doesNotHaveDuplicates();
         assertThat(elections.values())
                 .allMatch(node -> node.control().foreignNodes().isEmpty());
+    }
+
+    @Test
+    void logSaysWhenAClusterIsFoundedWithoutAVoter() throws Exception {
+        try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
+            for (int id = 1; id <= 2; id++) {
+                start(id, peers(1, 2, 3), ElectionBuilder::foundsOnlyWithAll);
+            }
+            elections.values().forEach(node -> awaitNotReady(node, "It is waiting for node 3 to start"));
+            stopAll();
+            start(1, peers(1, 2, 3));
+            start(2, peers(1, 2, 3));
+            await(() -> log.has("has founded a new cluster without an answer from node 3"), () -> log.lines);
+        }
+    }
+
+    @Test
+    void logSaysThatThePeersNoLongerOrderAChangedRing() throws Exception {
+        UnaryOperator<ElectionBuilder> ring =
+                node -> node.algorithm(Algorithm.RING).joinIfRunning();
+        start(1, peers(1), ring);
+        awaitReady(1);
+        start(2, peers(1, 2), ring);
+        awaitReady(1, 2);
+        stop(2);
+        start(2, peers(1, 2), ring);
+        awaitReady(1, 2);
+        stop(2);
+        try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
+            start(2, peers(2, 1), ring);
+            await(() -> log.has("the peers no longer order the ring"), () -> log.lines);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void copyAtAnotherAddressDialsOnlyItsPeers(boolean hasChangedMembers) throws Exception {
+        if (hasChangedMembers) {
+            restartAll(1);
+            awaitReady(1);
+        }
+        restartAll(1, 2);
+        awaitReady(1, 2);
+        stopAll();
+        Path copy = Files.createDirectory(directory.resolve("copy"));
+        try (Stream<Path> files = Files.list(data(2))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+        int port = Integer.parseInt(places[0].substring(places[0].lastIndexOf(':') + 1));
+        try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG");
+                ServerSocketChannel original =
+                        ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", port))) {
+            start(2, "2" + places[4].substring(1), node -> node.data(copy));
+            await(() -> log.has("a copy from another address"), () -> log.lines);
+            original.configureBlocking(false);
+            assertThat(original.accept()).isNull();
+        }
     }
 
     @Test
@@ -235,11 +304,16 @@ class FoundingIT {
         awaitReady(1);
         restartAll(1, 2, 3);
         awaitReady(1, 2, 3);
-        stopAll();
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
-            start(1, peers(1, 2));
-            await(() -> log.has("If that does not happen, run 'regente node remove 3 "), () -> log.lines);
+            for (int id = 1; id <= 2; id++) {
+                stop(id);
+                start(id, peers(1, 2));
+            }
+            await(() -> log.has("To do that now, run 'regente node remove 3 "), () -> log.lines);
         }
+        awaitReady(1, 2, 3);
+        stop(3);
+        awaitReady(1, 2);
     }
 
     @Test
@@ -250,7 +324,7 @@ class FoundingIT {
         awaitReady(1, 2);
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
             restartAll(1);
-            await(() -> log.has("Start node 2 again, and then run 'regente node remove 2 "), () -> log.lines);
+            await(() -> log.has("no answer comes from node 2. Start the missing voters"), () -> log.lines);
         }
         start(2, peers(1, 2));
         awaitReady(1, 2);
@@ -364,6 +438,18 @@ class FoundingIT {
     }
 
     @Test
+    void disklessNodesGrowByARollingRestart() throws Exception {
+        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1));
+        awaitReady(1);
+        for (int id = 2; id <= 3; id++) {
+            awaitNotReady(start(Fixed.NO_DATA_DIRECTORY, id, peers(1, 2, 3)), "runs with the voters 1");
+        }
+        stop(1);
+        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1, 2, 3));
+        awaitReady(1, 2, 3);
+    }
+
+    @Test
     void peersInAnotherOrderSurviveAnUpgrade() throws Exception {
         for (int id = 1; id <= 3; id++) {
             startReleased(id, peers(3, 1, 2));
@@ -440,13 +526,35 @@ class FoundingIT {
         assertThat(tokens).isNotEmpty().doesNotContain(1L);
     }
 
+    /** A restored cluster has no lineage, and the changed members of its other nodes would look newer. */
+    @Test
+    void forcedNodeOfARestoredClusterRefusesTheDroppedAndAcceptsAnObserver() throws Exception {
+        start(1, peers(1), ElectionBuilder::restored);
+        awaitReady(1);
+        start(2, peers(1, 2), node -> node.restored().joinIfRunning());
+        start(3, peers(1, 3), ElectionBuilder::joinIfRunning);
+        awaitReady(1, 2, 3);
+        stopAll();
+        try (StoppedNode node = new StoppedNode(data(1))) {
+            node.forceAlone(node.listMembers().get(0));
+        }
+        Election forced = start(1, peers(1), ElectionBuilder::restored);
+        awaitNotReady(start(2, peers(1, 2), ElectionBuilder::restored), "has dropped it");
+        awaitNotReady(start(3, peers(1, 3)), "has dropped it");
+        stop(2);
+        stop(3);
+        start(4, peers(1, 4) + "/observer");
+        forced.members().add(4, places[3].substring(2), step -> {});
+        awaitReady(1, 4);
+    }
+
     @Test
     void restoredNodesTakeCorrectedPeers() throws Exception {
         start(1, peers(1), ElectionBuilder::restored);
         awaitReady(1);
         stop(1);
         for (int id = 3; id >= 1; id--) {
-            start(id, peers(1, 2, 3), ElectionBuilder::restored);
+            start(id, peers(1, 2, 3), node -> node.restored().foundsOnlyWithAll());
         }
         awaitReady(1, 2, 3);
     }

@@ -1,5 +1,6 @@
 package dev.regente.election;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +15,8 @@ import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.members.StoppedNode;
+import dev.regente.election.observe.Health;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.tcp.LoopbackPorts;
 import java.io.BufferedReader;
@@ -33,6 +36,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.h2.jdbcx.JdbcDataSource;
 import org.h2.tools.RunScript;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +49,8 @@ class ReleasedDataIT {
     Path dir;
 
     private final BlockingQueue<String> output = new LinkedBlockingQueue<>();
+
+    private final List<AutoCloseable> started = new ArrayList<>();
 
     private void unpack(String release) throws Exception {
         try (InputStream file = getClass().getResourceAsStream("/released/" + release + "/election.zip");
@@ -177,6 +183,69 @@ class ReleasedDataIT {
         } finally {
             nodes.forEach(Election::close);
         }
+    }
+
+    /** Starts a node of the cluster "orders", whose directory release 0.7 has written at another address. */
+    private Election startOrders(String story, int id, String peers) throws Exception {
+        ElectionBuilder builder =
+                Election.builder("orders").node(id).peers(peers).withoutWarmUp().data(dir.resolve(story + "/n" + id));
+        if (story.equals("named")) {
+            ElectionNode node = builder.buildNode().start();
+            started.add(node);
+            return node.election("a").open();
+        }
+        Election node = builder.build().start();
+        started.add(node);
+        return node;
+    }
+
+    @AfterEach
+    void stopAll() throws Exception {
+        for (AutoCloseable node : started) {
+            node.close();
+        }
+    }
+
+    /** Three voters were founded together, have grown from one, or have replaced two at a full stop. */
+    @ParameterizedTest
+    @CsvSource({"three, 1", "grown, 2", "named, 2"})
+    void storedVotersAreRead(String story, long lastToken) throws Exception {
+        unpack("0.7");
+        String peers = LoopbackPorts.peers(3);
+        List<Election> nodes =
+                List.of(startOrders(story, 1, peers), startOrders(story, 2, peers), startOrders(story, 3, peers));
+        AwaitElection.awaitVoters(nodes);
+        await(() -> nodes.stream().allMatch(node -> node.leadership().term() > lastToken));
+    }
+
+    /** An edit has left node 1 of three as the only voter, and it has led with token 2. */
+    @Test
+    void votersThatAnEditHasDroppedStayOut() throws Exception {
+        unpack("0.7");
+        String peers = LoopbackPorts.peers(3);
+        await(startOrders("shrunk", 1, peers)::isLeader);
+        Election dropped = startOrders("shrunk", 2, peers);
+        await(() -> dropped.whyMute().orElse("").contains("has gone on with other voters (node 1)"), dropped::explain);
+    }
+
+    /** Node 1 has led alone, and has stopped for good when it met a cluster of three. */
+    @Test
+    void stoppedDirectoryStaysStoppedUntilItIsForced() throws Exception {
+        unpack("0.7");
+        String peers = LoopbackPorts.peers(3);
+        Election stopped = startOrders("stopped", 1, peers);
+        await(() -> stopped.whyMute().orElse("").contains("'regente node force-alone --data "), stopped::explain);
+        List<Election> fresh = List.of(startOrders("new", 2, peers), startOrders("new", 3, peers));
+        for (Election node : fresh) {
+            await(() -> node.whyMute().orElse("").contains("so it founds no second one"), node::explain);
+        }
+        stopped.close();
+        try (StoppedNode node = new StoppedNode(dir.resolve("stopped/n1"))) {
+            node.forceAlone(node.listMembers().get(0));
+        }
+        Election revived = startOrders("stopped", 1, peers);
+        await(() -> fresh.stream().allMatch(node -> Health.whyNotReady(node).isEmpty()), revived::explain);
+        assertThat(revived.leadership().term()).isGreaterThan(1_000_002);
     }
 
     /** The guard has seen token 5. */

@@ -3,8 +3,10 @@ package dev.regente.election.confirmation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.Configuration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,12 @@ public record TermRecord(
     /** The name of the store for these records; it keeps only the last one. */
     public static final String STORE = "term";
 
+    /** The name under which a data directory keeps the record of a node's single election. */
+    public static final String SINGLE_ELECTION_FILE = "election-" + STORE;
+
+    /** The name of the table in which a data directory keeps the records of named elections. */
+    public static final String NAMED_ELECTIONS_FILE = "elections";
+
     /**
      * The disk of a node, and the disks that it knows of the other nodes (rule R13).
      *
@@ -63,7 +71,7 @@ public record TermRecord(
          * terms that a node can go through between a backup and its restore. As a result, messages of the original disk
          * count as those of an earlier boot, and no fencing token is issued twice.
          */
-        static final int LEAP = 1_000_000;
+        public static final int LEAP = 1_000_000;
 
         Disk withNextBoot() {
             return new Disk(self, identity, boot + 1, peers, admitted, replacing, copy, returned);
@@ -181,6 +189,26 @@ public record TermRecord(
         // A replacement disk belongs to the cluster that has accepted it, so earlier conflicts no longer apply.
         MembershipConflicts kept = disk.returned ? conflicts : MembershipConflicts.NONE;
         return new TermRecord(term, null, 0, null, barrierNanos, disk.asAdmitted(), configuration, kept);
+    }
+
+    /** Returns the identities of the disks that this node knows of these peers. */
+    public List<Long> listPeerDisks(Predicate<NodeId> peers) {
+        return disk.peers.listNodes().stream()
+                .filter(peers)
+                .map(disk.peers::findIdentity)
+                .toList();
+    }
+
+    /**
+     * Returns the record of a node that an operator has made the only voter. It forgets the other nodes' disks, so
+     * that they can join again with new ones.
+     *
+     * @param copy the present {@link Disk#copy} of the directory
+     */
+    public TermRecord forceAlone(long term, long copy) {
+        Disk alone = new Disk(disk.self, disk.identity, disk.boot, KnownDisks.NONE, true, false, copy, false);
+        return new TermRecord(
+                term, null, 0, null, leaseNanos, alone, null, new MembershipConflicts(null, conflicts.earlierDisks()));
     }
 
     /** Replaces the configuration. */

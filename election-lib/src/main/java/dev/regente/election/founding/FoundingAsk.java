@@ -20,8 +20,12 @@ public sealed interface FoundingAsk extends Ask {
      * @param leader a leader that this node knows, or null
      * @param hasVoted whether this node has voted since its start
      * @param changed the voters that a leader has set, or {@link Voters#UNKNOWN} if the members were never changed
+     * @param term the highest term in which any election of this node has voted, open or not
      */
-    record Progress(@Nullable NodeId leader, boolean hasVoted, Voters changed) implements FoundingAsk {}
+    record Progress(@Nullable NodeId leader, boolean hasVoted, Voters changed, long term) implements FoundingAsk {}
+
+    /** A peer has answered at its address. A report that arrives unasked may be from any machine with that number. */
+    record Answer(NodeReport report) implements FoundingAsk {}
 
     /**
      * A peer has not answered this node's report.

@@ -11,8 +11,8 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.kernel.Value;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * other clusters of the same name. It publishes a {@link Decision}.
  *
  * <p>Its only message is this node's {@link #report}. The host answers each report that a peer sends with this node's,
- * and delivers either the peer's answer or {@link FoundingAsk.NoAnswer} for each report that this kernel sends.
+ * and delivers either {@link FoundingAsk.Answer} or {@link FoundingAsk.NoAnswer} for each report that this kernel sends.
  */
 public final class FoundingKernel implements Kernel<NodeReport> {
     /** The name of the kernel's store. Only its last record counts. */
@@ -34,26 +34,33 @@ public final class FoundingKernel implements Kernel<NodeReport> {
     private static final long ASK_NANOS = 1_000_000_000L;
 
     private final FoundingSettings settings;
+    private final OwnState own = new OwnState();
     private final PeerReports peers;
-    private final FullStopChanges changes;
+    private final EditBacking edit;
+    private final VoterReplacement replacement;
+    private final OtherClusters others;
 
-    private FoundingRecord stored = FoundingRecord.NEW;
     private boolean isStarted;
     private boolean hasVotedBefore;
     private boolean hasWriteFailed;
     private boolean isAsking;
-    /** Whether this node has voted or known a leader since its start, so that its voters are fixed. */
-    private boolean isSettled;
+    /** See {@link Decision.Edit#isReordered}. */
+    private boolean isReordered;
+    /** See {@link Decision#foundedWithout}. */
+    private final TreeSet<NodeId> foundedWithout = new TreeSet<>();
+    /** The ticket of the last write; negative once that is durable. */
+    private long pendingWrite = -1;
 
-    private @Nullable NodeId leader;
-    private Voters changed = Voters.UNKNOWN;
-    /** Follows from the other fields; null before the start. */
+    // These two follow from the other fields, and are null before the start.
+    private @Nullable Value written;
     private @Nullable Decision decision;
 
     public FoundingKernel(FoundingSettings settings) {
         this.settings = settings;
         this.peers = new PeerReports(settings);
-        this.changes = new FullStopChanges(settings, peers);
+        this.edit = new EditBacking(settings, own, peers);
+        this.replacement = new VoterReplacement(settings, own, peers);
+        this.others = new OtherClusters(settings, own, peers, edit);
     }
 
     // --- queries, after the start
@@ -66,81 +73,72 @@ public final class FoundingKernel implements Kernel<NodeReport> {
                 findStage(plan),
                 plan.voters(),
                 plan.lineage(),
-                stored.isFormerMember() ? stored.lineage() : Lineage.UNKNOWN,
-                leader,
-                !changed.isUnknown(),
+                own.stored.ranAs(),
+                own.leader,
+                own.hasChangedMembers(),
                 settings.isRestored(),
                 settings.voters().ids(),
-                decision.unfinished());
+                new NodeReport.Edit(edit.listBacked(), decision.edit().agreed(), replacement.reportsGivenUp()),
+                Math.max(own.stored.termFloor(), replacement.reportsGivenUp() ? own.term : 0));
     }
 
     private Stage findStage(Plan plan) {
-        if (plan.hold() == Hold.FOUNDED_APART || plan.hold() == Hold.LEFT_BEHIND) {
+        if (own.stored.isStopped() || plan.hold() == Hold.LEFT_BEHIND) {
             return Stage.STOPPED;
-        } else if (!stored.isFormerMember()) {
+        } else if (!own.stored.isFormerMember()) {
             return Stage.NEW;
         }
-        boolean isUnedited = settings.hasVoters(stored.voters()) && plan.basis() == Basis.OWN;
-        return isSettled || isUnedited ? Stage.RUNNING : Stage.EDITED;
+        boolean isUndecided =
+                !own.isSettled && (own.voters().isUnknown() || createPlanner().awaitsFullStop());
+        return isUndecided || replacement.hasGivenUp() ? Stage.EDITED : Stage.RUNNING;
     }
 
     /** Returns the peers in the settings and among the voters, with their addresses. */
     public Map<NodeId, String> listPeers() {
-        Map<NodeId, String> addresses = listMembers();
         // A node that only the settings name may belong to another cluster (F6).
-        settings.voters().members().forEach(each -> addresses.putIfAbsent(each.id(), each.address()));
+        Map<NodeId, String> addresses = settings.listAddresses();
+        if (own.hasChangedMembers()) {
+            addresses.keySet().retainAll(settings.voters().ids());
+        }
+        if (!isMovedCopy()) {
+            listKnownVoters().members().forEach(each -> addresses.putIfAbsent(each.id(), each.address()));
+            own.changed.members().forEach(each -> addresses.put(each.id(), each.address()));
+        }
         addresses.remove(settings.self());
         return addresses;
     }
 
-    /** Returns the peers that may belong to this node's cluster, with their addresses. */
-    private Map<NodeId, String> listMembers() {
-        Map<NodeId, String> addresses = new TreeMap<>();
-        stored.voters().members().forEach(each -> addresses.put(each.id(), each.address()));
-        if (changed.isUnknown()) {
-            settings.members().forEach(each -> addresses.put(each.id(), each.address()));
-        } else {
-            addresses.clear();
-            changed.members().forEach(each -> addresses.put(each.id(), each.address()));
-        }
-        addresses.remove(settings.self());
-        return addresses;
+    /** The voters that a new node has only planned with bind it to nothing. */
+    private Voters listKnownVoters() {
+        return own.stored.standing() == Standing.NEW ? Voters.UNKNOWN : own.voters();
+    }
+
+    private boolean isMovedCopy() {
+        return own.isCopy && settings.isMovedFrom(own.voters().members());
     }
 
     // --- events
 
     @Override
     public void on(Event<NodeReport> event, Host<NodeReport> host) {
-        FoundingRecord before = stored;
-        if (event instanceof Event.Started<NodeReport> start) {
-            before = start.restored().last(STORE).map(FoundingRecord::fromValue).orElse(null);
-            start(before, host);
-        } else if (event instanceof Event.Asked<NodeReport> it && it.ask() instanceof FoundingAsk ask) {
-            handleRequest(ask, host.now());
-        } else if (event instanceof Event.Received<NodeReport> it) {
-            changes.onReport(it.message());
-            peers.add(it.message(), host.now());
-        } else if (event instanceof Event.LinkUp<NodeReport> it) {
-            peers.setConnected(it.peer(), true);
-        } else if (event instanceof Event.LinkDown<NodeReport> it) {
-            peers.setConnected(it.peer(), false);
-        } else if (event instanceof Event.PersistFailed<NodeReport>) {
-            hasWriteFailed = true;
-        } else if (event instanceof Event.TimerFired<NodeReport> it
-                && it.timer().equals(LOOK_END)) {
-            peers.stopAwaitingVoters();
-        }
+        NodeReport reported = isStarted ? report() : null;
+        handle(event, host);
         if (!isStarted) {
             return;
         }
         peers.removeOld(host.now());
-        Decision previous = decision;
         updateRecord();
-        decision = decide();
-        if (!stored.equals(before) && !hasWriteFailed) {
-            host.persist(STORE, stored.toValue());
+        edit.update();
+        replacement.update(pendingWrite < 0 && !hasWriteFailed, host);
+        others.update();
+        Value record = toRecord();
+        if (!record.equals(written) && !hasWriteFailed) {
+            written = record;
+            pendingWrite = host.persist(STORE, record);
         }
-        if (previous != null && !isSettled && decision.plan().leavesGroupOf(previous.plan())) {
+        Decision previous = decision;
+        decision = decide();
+        if (previous != null && !own.hasChangedMembers() && decision.plan().leavesGroupOf(previous.plan())) {
             // The connections are about to close. Without a hold, that could make this node a candidate among the
             // previous voters, and its vote would then make the new plan final.
             host.publish(previous.with(previous.plan().held(Hold.LOOKING)));
@@ -148,26 +146,66 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         if (!decision.equals(previous)) {
             host.publish(decision);
         }
-        sendReports(event, previous == null || !previous.plan().equals(decision.plan()), host);
+        boolean hasNews = previous == null
+                || !previous.plan().equals(decision.plan())
+                || !reported.edit().equals(report().edit());
+        sendReports(event, hasNews, host);
     }
 
-    private void start(@Nullable FoundingRecord last, Host<NodeReport> host) {
+    private void handle(Event<NodeReport> event, Host<NodeReport> host) {
+        if (event instanceof Event.Started<NodeReport> it) {
+            start(it, host);
+        } else if (event instanceof Event.Asked<NodeReport> it && it.ask() instanceof FoundingAsk ask) {
+            handleRequest(ask, host.now());
+        } else if (event instanceof Event.Received<NodeReport> it) {
+            peers.add(it.message(), host.now());
+        } else if (event instanceof Event.LinkUp<NodeReport> it) {
+            peers.setConnected(it.peer(), true);
+        } else if (event instanceof Event.LinkDown<NodeReport> it) {
+            peers.setConnected(it.peer(), false);
+        } else if (event instanceof Event.Durable<NodeReport> it && it.ticket() >= pendingWrite) {
+            pendingWrite = -1;
+        } else if (event instanceof Event.PersistFailed<NodeReport>) {
+            hasWriteFailed = true;
+        } else if (isTimer(event, LOOK_END)) {
+            peers.endLook();
+        } else if (isTimer(event, VoterReplacement.LEASE_END)) {
+            replacement.onLeaseEnd();
+        }
+    }
+
+    private static boolean isTimer(Event<NodeReport> event, String timer) {
+        return event instanceof Event.TimerFired<NodeReport> it && it.timer().equals(timer);
+    }
+
+    private void start(Event.Started<NodeReport> start, Host<NodeReport> host) {
+        Value.Rec record = (Value.Rec) start.restored().last(STORE).orElseGet(FoundingRecord.NEW::toValue);
         isStarted = true;
-        stored = last == null ? FoundingRecord.NEW : last;
+        written = record;
+        own.stored = FoundingRecord.fromValue(record);
+        own.disk = start.identity();
+        own.isCopy = start.restored().copy() != 0;
         Set<NodeId> voters = settings.voters().ids();
-        if (hasVotedBefore && !stored.isFormerMember()) {
-            stored = inferRecord();
+        if (hasVotedBefore && !own.stored.isFormerMember()) {
+            own.stored = own.stored.voters().isUnknown() ? inferRecord() : own.stored.with(Standing.MEMBER);
             voters.addAll(peers.listMet());
         }
-        voters.addAll(stored.voters().ids());
-        peers.beginLook(listMembers().keySet(), voters);
-        if (peers.isLooking()) {
-            host.startTimer(LOOK_END, settings.lookNanos(), settings.lookNanos());
-        }
-        if (!changed.isUnknown()) {
+        isReordered = createPlanner().isReordered();
+        edit.start(record);
+        replacement.start(record);
+        others.start(record);
+        if (own.hasChangedMembers()) {
             settle();
-            changes.onStartWithChangedMembers(stored.voters(), changed);
         }
+        voters.addAll(listKnownVoters().ids());
+        peers.beginLook(listPeers().keySet(), voters);
+        // A node cannot ask holders that it does not list, so it waits for several of their reports.
+        long lookNanos = (others.wasHeld() ? 2 : 1) * settings.lookNanos();
+        host.startTimer(LOOK_END, lookNanos, lookNanos);
+    }
+
+    private Value toRecord() {
+        return others.addTo(edit.addTo(replacement.toRecord()));
     }
 
     /**
@@ -180,19 +218,20 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         Voters earlier = settings.voters().retain(known);
         boolean grows = settings.changes() != FoundingSettings.Changes.AT_FULL_STOP
                 && !settings.isRestored()
-                && changed.isUnknown()
+                && !own.hasChangedMembers()
                 && earlier.ids().equals(known)
                 && earlier.canElect()
                 && known.size() < settings.voters().quorum();
-        return grows
-                ? new FoundingRecord(Standing.MEMBER, earlier, Lineage.foundedBy(earlier))
-                : FoundingRecord.NEW.with(Standing.MEMBER);
+        FoundingRecord member = FoundingRecord.NEW.with(Standing.MEMBER);
+        return grows ? member.with(earlier).with(Lineage.foundedBy(earlier)) : member;
     }
 
     private void handleRequest(FoundingAsk ask, long nowNanos) {
         if (ask instanceof FoundingAsk.VotedBefore it) {
             hasVotedBefore = true;
             peers.addMet(it.met());
+        } else if (ask instanceof FoundingAsk.Answer it) {
+            peers.addAnswer(it.report(), nowNanos);
         } else if (ask instanceof FoundingAsk.NoAnswer it) {
             peers.onNoAnswer(it.peer(), it.hangs());
         } else if (ask instanceof FoundingAsk.GreetedWithOtherVoters it) {
@@ -201,10 +240,11 @@ public final class FoundingKernel implements Kernel<NodeReport> {
                 peers.add(NodeReport.ofEarlierRelease(it.peer(), Voters.UNKNOWN, null), nowNanos);
             }
         } else if (ask instanceof FoundingAsk.Progress it) {
-            leader = it.leader();
+            own.leader = it.leader();
+            own.term = it.term();
             // An election that closes no longer reports its members.
-            changed = it.changed().isUnknown() ? changed : it.changed();
-            if (isStarted && !isSettled && (leader != null || it.hasVoted() || !changed.isUnknown())) {
+            own.changed = it.changed().isUnknown() ? own.changed : it.changed();
+            if (isStarted && !own.isSettled && (own.leader != null || it.hasVoted() || own.hasChangedMembers())) {
                 settle();
             }
         }
@@ -212,52 +252,68 @@ public final class FoundingKernel implements Kernel<NodeReport> {
 
     /** Makes the present plan final, because the elections have acted on it. */
     private void settle() {
+        FoundingRecord stored = own.stored;
         if (stored.isStopped()) {
             return;
         }
-        isSettled = true;
+        own.isSettled = true;
         // Changed members prove nothing about a lineage that this node has only assumed. One that it has seen on a
         // peer is that of the cluster from which the members came.
-        boolean takesPlan =
-                changed.isUnknown() || (decision != null && decision.plan().basis() == Basis.SEEN);
-        Voters voters = takesPlan ? decision.plan().voters() : stored.voters();
-        Lineage lineage = takesPlan ? decision.plan().lineage() : stored.lineage();
+        if (!own.hasChangedMembers() || (decision != null && decision.plan().basis() == Basis.SEEN)) {
+            Plan plan = decision.plan();
+            stored = stored.with(plan.voters()).with(plan.lineage());
+            foundedWithout.addAll(plan.hold() == Hold.NONE ? plan.concerned() : Set.of());
+        } else if (stored.standing() == Standing.NEW) {
+            stored = stored.with(Voters.UNKNOWN).with(stored.lineage().isForced() ? stored.lineage() : Lineage.UNKNOWN);
+        }
         boolean awaitsVote = stored.standing() == Standing.SAW_CLUSTER || stored.standing() == Standing.AWAITS_VOTE;
-        stored = new FoundingRecord(awaitsVote ? Standing.AWAITS_VOTE : Standing.MEMBER, voters, lineage);
+        own.stored = stored.with(awaitsVote ? Standing.AWAITS_VOTE : Standing.MEMBER);
     }
 
     // --- decisions
 
+    private Planner createPlanner() {
+        return new Planner(settings, own.stored, peers);
+    }
+
     private void updateRecord() {
-        if (!isSettled && !stored.isFormerMember()) {
-            Plan plan = choosePlan();
-            if (plan.basis() == Basis.SEEN) {
-                stored = new FoundingRecord(
-                        Standing.SAW_CLUSTER,
-                        plan.hold() == Hold.REFUSED ? Voters.UNKNOWN : plan.voters(),
-                        plan.lineage());
+        if (!own.stored.isFormerMember()) {
+            rememberPlan(createPlanner().choosePlan());
+        } else {
+            if (own.stored.standing() == Standing.AWAITS_VOTE && !lacksVote(own.voters())) {
+                own.stored = own.stored.with(Standing.MEMBER);
             }
-            return;
+            if (own.changed.ids().equals(settings.voters().ids())) {
+                own.stored = own.stored.with(settings.voters());
+            }
+            if (own.isSettled
+                    && own.stored.lineage().isUnknown()
+                    && !settings.isRestored()
+                    && !own.stored.isStopped()) {
+                own.stored = own.stored.with(learnLineage(own.voters()));
+            }
         }
-        Voters voters = currentVoters();
-        boolean lacksVote = settings.voters().contains(settings.self()) && !voters.contains(settings.self());
-        if (stored.standing() == Standing.AWAITS_VOTE && !lacksVote) {
-            stored = stored.with(Standing.MEMBER);
+        // A new voter knows none of the terms from before the voters were replaced.
+        peers.findAll(peer -> !peer.ranAs().isUnknown()
+                        && peer.ranAs().equals(own.stored.lineage())
+                        && !peer.edit().hasGivenUp())
+                .forEach(peer -> own.stored = own.stored.withTermFloor(peer.termFloor()));
+    }
+
+    /** A new node stores its plan ahead of its first vote, so that no crash leaves a vote with unknown voters. */
+    private void rememberPlan(Plan plan) {
+        if (plan.basis() == Basis.SEEN) {
+            own.stored = own.stored.with(Standing.SAW_CLUSTER);
         }
-        if (!changed.isUnknown() && changed.ids().equals(settings.voters().ids())) {
-            stored = stored.with(settings.voters());
-        }
-        if (isSettled && stored.lineage().isUnknown() && !settings.isRestored()) {
-            stored = stored.with(learnLineage(voters));
-        }
-        if (!stored.isStopped()) {
-            peers.find(peer -> isForeign(peer) && peer.hasLeader() && voters.isPartOf(peer.voters()))
-                    .ifPresent(larger -> stored = stored.asStoppedBy(larger.voters()));
+        if (plan.hold() == Hold.NONE) {
+            own.stored = own.stored.with(settings.complete(plan.voters())).with(plan.lineage());
+        } else if (plan.hold() == Hold.REFUSED) {
+            own.stored = own.stored.with(Voters.UNKNOWN).with(Lineage.UNKNOWN);
         }
     }
 
-    private Voters currentVoters() {
-        return changed.isUnknown() ? stored.voters() : changed;
+    private boolean lacksVote(Voters voters) {
+        return settings.voters().contains(settings.self()) && !voters.contains(settings.self());
     }
 
     /** Takes the lineage of a connected peer. If a majority has none, their cluster counts as founded by them. */
@@ -270,97 +326,104 @@ public final class FoundingKernel implements Kernel<NodeReport> {
                 .map(NodeReport::lineage)
                 .filter(lineage -> !lineage.isUnknown())
                 .findFirst()
-                .orElse(changed.isUnknown() && voting >= voters.quorum() ? Lineage.foundedBy(voters) : Lineage.UNKNOWN);
-    }
-
-    /** Returns whether the peer belongs to another cluster, in a way that the rules R14 and R15 do not cover (F6). */
-    private boolean isForeign(NodeReport peer) {
-        // R15 stops a sole voter only over a connection, which the changed members open only if they list it.
-        boolean meetsChangedMembers = changed.isUnknown()
-                ? peer.hasChangedMembers() && stored.voters().isOneOf(peer.voters())
-                : !peer.hasChangedMembers() && peer.voters().isOneOf(changed);
-        if (!stored.isFormerMember()
-                || peer.stage() == Stage.NEW
-                || peers.isConnected(peer.node())
-                || settings.isRestored()
-                || peer.isRestored()
-                || meetsChangedMembers) {
-            return false;
-        }
-        if (leadsApartFrom(peer)) {
-            return true;
-        }
-        Lineage own = stored.lineage();
-        if (own.isUnknown() || peer.ranAs().isUnknown()) {
-            return changed.isUnknown()
-                    && !peer.hasChangedMembers()
-                    && leader != null
-                    && peer.hasLeader()
-                    && !leader.equals(peer.leader())
-                    && !peer.voters().ids().equals(stored.voters().ids());
-        }
-        // Voters that were replaced at a full stop are another cluster only if they have gone on by themselves.
-        return own.isForeignTo(peer.ranAs())
-                || (own.descendsFrom(peer.ranAs()) && peer.hasLeader())
-                || (peer.ranAs().descendsFrom(own) && isSettled);
-    }
-
-    /** A lineage repeats if the founders of a cluster, after their removal, found another with empty disks. */
-    private boolean leadsApartFrom(NodeReport peer) {
-        return leader != null
-                && peer.hasLeader()
-                && !peer.voters().isUnknown()
-                && !peer.voters().contains(leader)
-                && !currentVoters().contains(peer.leader())
-                && peers.hasReportedWithoutConnection(peer.node());
+                .orElse(
+                        !own.hasChangedMembers() && voting >= voters.quorum()
+                                ? Lineage.foundedBy(voters)
+                                : Lineage.UNKNOWN);
     }
 
     private Plan choosePlan() {
-        if (stored.isStopped()) {
-            return new Plan(currentVoters(), stored.lineage(), Basis.OWN)
-                    .held(Hold.FOUNDED_APART, stored.stoppedBy().ids());
+        Plan asStored = new Plan(own.voters(), own.stored.lineage(), Basis.OWN);
+        Plan plan;
+        if (own.stored.isStopped()) {
+            plan = asStored.held(
+                    own.stored.isDropped() ? Hold.DROPPED : Hold.FOUNDED_APART,
+                    own.stored.stoppedBy().ids());
+        } else {
+            plan = others.restrict(replacement
+                    .findHold()
+                    .orElseGet(() -> own.isSettled ? asStored : createPlanner().choosePlan()));
         }
-        Plan plan = isSettled
-                ? new Plan(currentVoters(), stored.lineage(), Basis.OWN)
-                : new Planner(settings, stored, peers).choosePlan();
+        if (!own.hasChangedMembers()) {
+            plan = plan.with(settings.complete(plan.voters().isUnknown() ? settings.voters() : plan.voters()));
+            if (plan.hold() == Hold.NONE && !settings.mayConnectWith(plan.voters())) {
+                plan = plan.held(Hold.NEEDS_OWN_VOTERS, plan.voters().ids());
+            }
+        }
         return hasWriteFailed ? plan.held(Hold.CANNOT_WRITE) : plan;
     }
 
     private Decision decide() {
         Plan plan = choosePlan();
-        changes.update(plan, isSettled);
-        NodeId self = settings.self();
-        boolean lacksVote = settings.voters().contains(self) && !plan.voters().contains(self);
-        Map<NodeId, Voters> foreign = new TreeMap<>();
-        peers.findAll(this::isForeign).forEach(peer -> foreign.put(peer.node(), peer.voters()));
+        Voters voters = findVotersAfterMissedRemoval().orElse(plan.voters());
+        Decision.Join join = Decision.Join.NO;
+        if (plan.hold() == Hold.NONE && lacksVote(voters) && edit.isInvited()) {
+            join = Decision.Join.INVITED;
+        } else if (plan.hold() == Hold.NONE && lacksVote(plan.voters()) && settings.joins()) {
+            join = Decision.Join.UNLESS_REMOVED;
+        }
         return new Decision(
                 plan,
-                !changed.isUnknown(),
-                changes.isEditedAfterChange(),
-                lacksVote && (stored.standing() != Standing.MEMBER || plan.basis() == Basis.SEEN),
-                lacksVote && plan.hold() == Hold.NONE ? changes.chooseJoin(plan) : Decision.Join.NO,
-                changes.listUnfinished(),
-                self.equals(leader) ? changes.findVotersToRemove(plan) : new TreeSet<>(),
-                foreign);
+                own.hasChangedMembers(),
+                own.stored.termFloor(),
+                isMovedCopy(),
+                new Decision.Edit(
+                        voters,
+                        lacksVote(plan.voters()) && own.stored.standing() != Standing.MEMBER,
+                        join,
+                        !edit.listBacked().isEmpty(),
+                        isReordered,
+                        edit.findAgreed(),
+                        edit.findVotersToRemove(),
+                        findSilentMajority(plan.voters())),
+                new TreeSet<>(foundedWithout),
+                others.listForeign());
+    }
+
+    /** No connection tells a node of its removal if all the voters that it knows have left too. */
+    private Optional<Voters> findVotersAfterMissedRemoval() {
+        return peers
+                .findAnswers(peer -> own.leader == null
+                        && own.stored.isFormerMember()
+                        && !own.voters().isOnly(settings.self())
+                        && peer.hasLeader()
+                        && peer.hasChangedMembers()
+                        && !peer.ranAs().differsFrom(own.stored.lineage())
+                        && !peer.voters().contains(settings.self()))
+                .stream()
+                .findFirst()
+                .map(NodeReport::voters);
+    }
+
+    private Set<NodeId> findSilentMajority(Voters voters) {
+        Set<NodeId> running = voters.ids();
+        running.removeIf(id -> !id.equals(settings.self())
+                && !peers.isConnected(id)
+                && peers.findLatest(id).isEmpty());
+        boolean isKnown = own.stored.isFormerMember() && own.leader == null && peers.isLookOver();
+        return isKnown && !voters.hasMajorityAmong(running) ? voters.without(voters.retain(running)) : new TreeSet<>();
     }
 
     // --- reports
 
     /** Reports to the peers whose answers may matter. A node whose peers are all connected sends none. */
-    private void sendReports(Event<NodeReport> event, boolean hasNewPlan, Host<NodeReport> host) {
-        String timer = event instanceof Event.TimerFired<NodeReport> it ? it.timer() : "";
-        boolean asksAll = !isSettled || decision.awaitsVote() || changes.awaitsRemoval(decision.plan());
+    private void sendReports(Event<NodeReport> event, boolean hasNews, Host<NodeReport> host) {
+        boolean asksAll =
+                !own.isSettled || decision.edit().awaitsVote() || edit.isUnderWay() || replacement.hasGivenUp();
         boolean asksAgain = !peers.isEmpty();
         for (NodeId peer : listPeers().keySet()) {
             boolean isOfInterest = asksAll || !peers.isConnected(peer);
             boolean isNewLink = event instanceof Event.LinkUp<NodeReport> it
                     && it.peer().equals(peer)
-                    && stored.lineage().isUnknown();
-            boolean isAwaited = !isSettled && peers.isAwaited(peer);
-            if (hasNewPlan
+                    && own.stored.lineage().isUnknown();
+            boolean isUnconfirmed = event instanceof Event.Received<NodeReport> it
+                    && it.message().node().equals(peer)
+                    && needsConfirmation(it.message());
+            boolean isAwaited = !own.isSettled && peers.isAwaited(peer);
+            if (hasNews
                     || isNewLink
-                    || (timer.equals(ASK) && isOfInterest)
-                    || (timer.equals(ASK_AWAITED) && isAwaited)) {
+                    || (isOfInterest && (isUnconfirmed || isTimer(event, ASK)))
+                    || (isAwaited && isTimer(event, ASK_AWAITED))) {
                 host.send(peer, report());
                 if (isAwaited) {
                     host.startTimer(ASK_AWAITED, ASK_AWAITED_NANOS, ASK_AWAITED_NANOS);
@@ -368,11 +431,20 @@ public final class FoundingKernel implements Kernel<NodeReport> {
             }
             asksAgain |= isOfInterest;
         }
-        isAsking &= !timer.equals(ASK);
+        isAsking &= !isTimer(event, ASK);
         if (asksAgain && !isAsking) {
             isAsking = true;
             host.startTimer(ASK, ASK_NANOS, ASK_NANOS);
         }
+    }
+
+    /** Only an answer can change the voters or stop this node, so it asks back at once if such news arrives unasked. */
+    private boolean needsConfirmation(NodeReport peer) {
+        Plan plan = decision.plan();
+        boolean matters = edit.isUnderWay()
+                || plan.hold() == Hold.AWAITS_FOUNDERS
+                || peer.ranAs().differsFrom(plan.lineage());
+        return matters && peers.findAnswers(peer::equals).isEmpty();
     }
 
     // --- state
@@ -385,19 +457,22 @@ public final class FoundingKernel implements Kernel<NodeReport> {
     @Override
     public void restore(Value state) {
         StateFields.restore(state, this::saveOrRestoreFields);
+        written = isStarted ? toRecord() : null;
         decision = isStarted ? decide() : null;
     }
 
     private void saveOrRestoreFields(StateFields state) {
-        stored = state.value("stored", stored, FoundingRecord::toValue, FoundingRecord::fromValue);
         isStarted = state.flag("started", isStarted);
         hasVotedBefore = state.flag("votedBefore", hasVotedBefore);
         hasWriteFailed = state.flag("writeFailed", hasWriteFailed);
         isAsking = state.flag("asking", isAsking);
-        isSettled = state.flag("settled", isSettled);
-        leader = state.node("leader", leader);
-        changed = Voters.decode(state.text("changed", changed.encode()));
+        isReordered = state.flag("reordered", isReordered);
+        state.nodes("foundedWithout", foundedWithout);
+        pendingWrite = state.number("pendingWrite", pendingWrite);
+        state.part("own", own::saveOrRestoreFields);
         state.part("peers", peers::saveOrRestoreFields);
-        state.part("changes", changes::saveOrRestoreFields);
+        state.part("edit", edit::saveOrRestoreFields);
+        state.part("replacement", replacement::saveOrRestoreFields);
+        state.part("others", others::saveOrRestoreFields);
     }
 }

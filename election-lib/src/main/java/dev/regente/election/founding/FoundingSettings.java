@@ -3,6 +3,8 @@ package dev.regente.election.founding;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.Configuration.Member;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The settings of one node that decide with which voters it runs.
@@ -11,7 +13,9 @@ import java.util.List;
  * @param hasRingOrder whether the order of the voters must be equal on all nodes
  * @param hasLog whether kernels are attached, whose data must never mix with that of another cluster
  * @param joins whether a node without a vote asks a running cluster to add it
- * @param lookNanos how long a node goes on asking voters that do not answer, before it concludes that they do not run
+ * @param foundsOnlyWithAll whether a new node founds nothing until all voters have answered that they are new
+ * @param lookNanos how long a node waits at its start for voters that do not answer
+ * @param leaseNanos how long a leader may rely on an acknowledgement of this node
  */
 public record FoundingSettings(
         NodeId self,
@@ -21,7 +25,9 @@ public record FoundingSettings(
         boolean hasLog,
         Disk disk,
         boolean joins,
-        long lookNanos) {
+        boolean foundsOnlyWithAll,
+        long lookNanos,
+        long leaseNanos) {
 
     /** How far the voters of a node can differ from those in its settings. */
     public enum Changes {
@@ -36,6 +42,8 @@ public record FoundingSettings(
     /** What the operator has declared about the data directory. */
     public enum Disk {
         ORDINARY,
+        /** There is none, so each process is a new node. */
+        NONE,
         /** It was filled from a backup, and belongs to a new cluster. */
         RESTORED,
         /** It takes the place of a lost directory. */
@@ -62,6 +70,29 @@ public record FoundingSettings(
     /** Returns whether a node that plans to run with these voters may be connected to its peers. */
     public boolean mayConnectWith(Voters planned) {
         return changes != Changes.SETTINGS_ONLY || hasVoters(planned);
+    }
+
+    /** Returns whether these stored members have this node at another address than the settings. */
+    public boolean isMovedFrom(List<Member> stored) {
+        return stored.stream()
+                .anyMatch(each -> each.id().equals(self)
+                        && !each.address().equals(listAddresses().get(self)));
+    }
+
+    /** Returns a new map of the members' addresses. */
+    public Map<NodeId, String> listAddresses() {
+        Map<NodeId, String> addresses = new TreeMap<>();
+        members.forEach(each -> addresses.put(each.id(), each.address()));
+        return addresses;
+    }
+
+    /** Returns these voters with what the settings say about them. */
+    Voters complete(Voters others) {
+        return hasVoters(others) ? voters() : others.withAddressesOf(members);
+    }
+
+    boolean isDiskless() {
+        return disk == Disk.NONE;
     }
 
     boolean isRestored() {

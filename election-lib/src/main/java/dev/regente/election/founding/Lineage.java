@@ -6,18 +6,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells clusters of the same name apart, even when their settings have become equal (rule F5).
+ * Tells clusters of the same name apart, even when their settings have become equal (rule F6).
  *
  * <p>The first step is a checksum of the voters that founded the cluster. Two clusters cannot be founded with the same
  * voters and disks, because their majorities would overlap. Each replacement of the voters by an edit of the settings
- * adds a step; a change of members by a leader does not.
+ * adds a step; a change of members by a leader does not. {@link #forcedBy} adds several, with a marker among them.
  *
  * @param steps the latest steps, oldest first; empty if the lineage is unknown, as after an upgrade from release 0.6
  */
 public record Lineage(List<Long> steps) {
     public static final Lineage UNKNOWN = new Lineage(List.of());
 
-    private static final int MAX_STEPS = 16;
+    private static final int MAX_STEPS = 32;
+    private static final long FORCED = 1;
 
     /** Copies the list. */
     public Lineage {
@@ -52,6 +53,30 @@ public record Lineage(List<Long> steps) {
         return new Lineage(longer);
     }
 
+    /**
+     * Returns the lineage after a node was forced to go on alone. It names the dropped disks too, because their nodes
+     * may have no lineage, or one that the forced node has missed.
+     */
+    Lineage forcedBy(Voters alone, List<Long> droppedDisks) {
+        List<Long> longer = new ArrayList<>(steps);
+        longer.addAll(droppedDisks.subList(0, Math.min(droppedDisks.size(), MAX_STEPS / 2)));
+        long step = ~new Lineage(longer).continuedBy(alone).lastStep();
+        longer.addAll(List.of(FORCED, step));
+        return new Lineage(longer);
+    }
+
+    /** Returns whether the cluster goes back to a forced node. It then refuses nodes that show no lineage. */
+    public boolean isForced() {
+        return steps.contains(FORCED);
+    }
+
+    /** Returns whether a node was forced to go on without the one that has this lineage and this disk. */
+    boolean hasDropped(Lineage other, long disk) {
+        List<Long> before = steps.subList(0, Math.max(0, steps.lastIndexOf(FORCED)));
+        return (!other.isUnknown() && before.contains(other.lastStep()))
+                || (!other.isForced() && before.contains(disk));
+    }
+
     /** Returns whether both lineages are known, and differ. */
     boolean differsFrom(Lineage other) {
         return !isUnknown() && !other.isUnknown() && lastStep() != other.lastStep();
@@ -60,11 +85,6 @@ public record Lineage(List<Long> steps) {
     /** Returns whether this lineage continues {@code earlier} by one or more steps. */
     boolean descendsFrom(Lineage earlier) {
         return differsFrom(earlier) && steps.contains(earlier.lastStep());
-    }
-
-    /** Returns whether both lineages are known, and neither is or continues the other. */
-    boolean isForeignTo(Lineage other) {
-        return differsFrom(other) && !descendsFrom(other) && !other.descendsFrom(this);
     }
 
     String encode() {

@@ -1,11 +1,11 @@
 package dev.regente.election.founding;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionAsk;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasChangedMembers whether a leader has changed the members, so that the settings no longer count
  * @param isRestored whether the node belongs to a cluster that was restored from a backup
  * @param wanted the voters in the node's settings
- * @param unfinished the nodes that are still to be added or removed after an edit at a full stop (rule F4)
+ * @param termFloor see {@link Decision#termFloor}. A node that has given up its voters includes its own terms
  */
 public record NodeReport(
         NodeId node,
@@ -30,13 +30,23 @@ public record NodeReport(
         boolean hasChangedMembers,
         boolean isRestored,
         Set<NodeId> wanted,
-        Set<NodeId> unfinished) {
+        Edit edit,
+        long termFloor) {
 
-    /** Where a node stands. */
+    /**
+     * The node's part in an edit of the voters (rule F4).
+     *
+     * @param backed the nodes whose addition or removal it backs
+     * @param agreed the nodes whose addition or removal a majority backs
+     * @param hasGivenUp whether it has {@linkplain VoterReplacement given up} its voters for those in its settings
+     */
+    public record Edit(Set<NodeId> backed, Set<NodeId> agreed, boolean hasGivenUp) {}
+
+    /** Where a node stands. Release 0.7 can read no other constants. */
     public enum Stage {
         /** Its data directory has taken part in no cluster. */
         NEW,
-        /** It is a former member with edited settings, and has neither voted nor known a leader since its start. */
+        /** It is a former member whose edited settings may yet replace its voters, or their order. */
         EDITED,
         /** It runs with the voters that it has stored. */
         RUNNING,
@@ -46,10 +56,9 @@ public record NodeReport(
         EARLIER_RELEASE
     }
 
-    /** Copies the sets. */
+    /** Copies the set. */
     public NodeReport {
         wanted = new TreeSet<>(wanted);
-        unfinished = new TreeSet<>(unfinished);
     }
 
     /** Creates the report for a node of an earlier release. */
@@ -64,11 +73,12 @@ public record NodeReport(
                 false,
                 false,
                 voters.ids(),
-                Set.of());
+                new Edit(Set.of(), Set.of(), false),
+                0);
     }
 
     /** Returns whether the node counts as a running cluster. */
-    boolean isRunning() {
+    public boolean isRunning() {
         return stage == Stage.RUNNING || stage == Stage.EARLIER_RELEASE;
     }
 
@@ -86,8 +96,9 @@ public record NodeReport(
                 + "\nleader " + (leader == null ? 0 : leader.number())
                 + "\nchanged " + hasChangedMembers
                 + "\nrestored " + isRestored
-                + "\nwanted " + encodeIds(wanted)
-                + "\nunfinished " + encodeIds(unfinished);
+                + "\nwanted " + NodeIds.encode(wanted)
+                + "\nunfinished " + NodeIds.encode(edit.agreed()) + "\nbacked " + NodeIds.encode(edit.backed())
+                + "\ngiven-up " + edit.hasGivenUp() + "\nfloor " + termFloor;
     }
 
     /**
@@ -111,19 +122,11 @@ public record NodeReport(
                 leader == 0 ? null : NodeId.of(leader),
                 "true".equals(fields.get("changed")),
                 "true".equals(fields.get("restored")),
-                decodeIds(fields.getOrDefault("wanted", "")),
-                decodeIds(fields.getOrDefault("unfinished", "")));
-    }
-
-    private static String encodeIds(Set<NodeId> ids) {
-        return ids.stream().map(id -> Integer.toString(id.number())).collect(Collectors.joining(","));
-    }
-
-    private static Set<NodeId> decodeIds(String text) {
-        Set<NodeId> ids = new TreeSet<>();
-        for (String number : text.isEmpty() ? new String[0] : text.split(",", -1)) {
-            ids.add(NodeId.of(Integer.parseInt(number)));
-        }
-        return ids;
+                NodeIds.decode(fields.getOrDefault("wanted", "")),
+                new Edit(
+                        NodeIds.decode(fields.getOrDefault("backed", "")),
+                        NodeIds.decode(fields.getOrDefault("unfinished", "")),
+                        "true".equals(fields.get("given-up"))),
+                new ElectionAsk.TermFloor(Long.parseLong(fields.getOrDefault("floor", "0"))).term());
     }
 }

@@ -3,6 +3,7 @@ package dev.regente.election.founding;
 import dev.regente.election.founding.NodeReport.Stage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +16,11 @@ final class PeerReports {
     private record Received(NodeReport report, long nanos) {}
 
     private final FoundingSettings settings;
+    /** The latest report under each node number, asked for or not. */
     private final TreeMap<NodeId, Received> reports = new TreeMap<>();
+    /** See {@link FoundingAsk.Answer}. */
+    private final TreeMap<NodeId, Received> answers = new TreeMap<>();
+
     private final TreeSet<NodeId> connected = new TreeSet<>();
     /** The peers whose latest report arrived without a connection, and that have not connected since. */
     private final TreeSet<NodeId> apart = new TreeSet<>();
@@ -26,8 +31,10 @@ final class PeerReports {
     /** The voters that have not answered yet; emptied when the time to look for them is over. */
     private final TreeSet<NodeId> awaited = new TreeSet<>();
 
-    /** The peers that have accepted the last connection, but have not answered. */
-    private final TreeSet<NodeId> hanging = new TreeSet<>();
+    /** The peers that have not answered the last report, and do not merely hang. */
+    private final TreeSet<NodeId> absent = new TreeSet<>();
+
+    private boolean isLookOver;
 
     PeerReports(FoundingSettings settings) {
         this.settings = settings;
@@ -41,8 +48,15 @@ final class PeerReports {
         awaited.remove(settings.self());
     }
 
-    void stopAwaitingVoters() {
+    void endLook() {
         awaited.clear();
+        isLookOver = true;
+    }
+
+    void addAnswer(NodeReport report, long nowNanos) {
+        answers.put(report.node(), new Received(report, nowNanos));
+        untried.remove(report.node());
+        add(report, nowNanos);
     }
 
     void add(NodeReport report, long nowNanos) {
@@ -50,8 +64,7 @@ final class PeerReports {
         if (!isConnected(report.node())) {
             apart.add(report.node());
         }
-        untried.remove(report.node());
-        hanging.remove(report.node());
+        absent.remove(report.node());
         // Only a connection shows whether a node that tells nothing accepts this one, and that may take a moment.
         if (!report.voters().isUnknown()) {
             awaited.remove(report.node());
@@ -60,22 +73,26 @@ final class PeerReports {
 
     void onNoAnswer(NodeId peer, boolean hangs) {
         if (hangs) {
-            hanging.add(peer);
+            absent.remove(peer);
         } else {
-            hanging.remove(peer);
+            absent.add(peer);
         }
         reports.remove(peer);
+        answers.remove(peer);
         untried.remove(peer);
     }
 
     void removeOld(long nowNanos) {
-        reports.values().removeIf(each -> nowNanos - each.nanos() > 2 * settings.lookNanos());
+        Predicate<Received> isOld = each -> nowNanos - each.nanos() > 2 * settings.lookNanos();
+        reports.values().removeIf(isOld);
+        answers.values().removeIf(isOld);
     }
 
     void setConnected(NodeId peer, boolean isConnected) {
         if (isConnected) {
             connected.add(peer);
             apart.remove(peer);
+            absent.remove(peer);
         } else {
             connected.remove(peer);
         }
@@ -108,16 +125,18 @@ final class PeerReports {
         return apart.contains(peer);
     }
 
-    boolean isReachable(NodeId peer) {
-        return connected.contains(peer) || reports.containsKey(peer) || hanging.contains(peer);
+    /** Returns whether the peer was asked, and seems not to run. */
+    boolean isAbsent(NodeId peer) {
+        return absent.contains(peer) && !connected.contains(peer);
     }
 
-    boolean hasHangingPeerAmong(Voters voters) {
-        return hanging.stream().anyMatch(voters::contains);
+    /** Returns whether the time to wait for silent voters has passed. */
+    boolean isLookOver() {
+        return isLookOver;
     }
 
-    boolean hasTriedAll() {
-        return untried.isEmpty();
+    boolean isUntried(NodeId peer) {
+        return untried.contains(peer);
     }
 
     boolean wasMet(NodeId peer) {
@@ -128,13 +147,32 @@ final class PeerReports {
         return new TreeSet<>(met);
     }
 
-    /** Returns the reports that match. A restored node disregards the machines that were not restored with it. */
+    /** Returns the reports that match. A restored node disregards the members that were not restored with it. */
     List<NodeReport> findAll(Predicate<NodeReport> matches) {
-        return reports.values().stream()
-                .map(Received::report)
-                .filter(peer -> peer.isRestored() || !settings.isRestored())
-                .filter(matches)
-                .toList();
+        return select(
+                reports, matches.and(peer -> peer.isRestored() || peer.stage() == Stage.NEW || !settings.isRestored()));
+    }
+
+    List<NodeReport> findAnswers(Predicate<NodeReport> matches) {
+        return select(answers, matches);
+    }
+
+    private static List<NodeReport> select(TreeMap<NodeId, Received> received, Predicate<NodeReport> matches) {
+        List<NodeReport> found = new ArrayList<>();
+        for (Received each : received.values()) {
+            if (matches.test(each.report())) {
+                found.add(each.report());
+            }
+        }
+        return found;
+    }
+
+    boolean anyMatch(Predicate<NodeReport> matches) {
+        return !select(reports, matches).isEmpty() || !findAnswers(matches).isEmpty();
+    }
+
+    Optional<NodeReport> findLatest(NodeId peer) {
+        return Optional.ofNullable(reports.get(peer)).map(Received::report);
     }
 
     /** Returns a report that matches, and prefers one of a node that knows a leader. */
@@ -158,32 +196,23 @@ final class PeerReports {
         return refusing;
     }
 
-    /** Returns whether the peer is a former member whose settings name these voters. */
-    boolean hasSameEdit(NodeId id, Voters wanted) {
-        Received known = reports.get(id);
-        return known != null
-                && known.report().stage() != Stage.NEW
-                && known.report().wanted().equals(wanted.ids());
-    }
-
-    /** Returns whether one of these peers has a new data directory that was not filled from a backup. */
-    boolean hasEmptyDiskAmong(Set<NodeId> ids) {
-        return reports.values().stream()
-                .map(Received::report)
-                .anyMatch(peer -> ids.contains(peer.node()) && peer.stage() == Stage.NEW && !peer.isRestored());
+    private static void saveOrRestore(StateFields state, String name, TreeMap<NodeId, Received> received) {
+        state.byNode(
+                name,
+                "of",
+                received,
+                (rec, each) -> rec.with("report", each.report().encode()).with("nanos", each.nanos()),
+                rec -> new Received(NodeReport.decode(rec.text("report")), rec.num("nanos")));
     }
 
     void saveOrRestoreFields(StateFields state) {
-        state.byNode(
-                "reports",
-                "of",
-                reports,
-                (rec, each) -> rec.with("report", each.report().encode()).with("nanos", each.nanos()),
-                rec -> new Received(NodeReport.decode(rec.text("report")), rec.num("nanos")));
+        saveOrRestore(state, "reports", reports);
+        saveOrRestore(state, "answers", answers);
+        isLookOver = state.flag("lookOver", isLookOver);
         state.nodes("connected", connected);
         state.nodes("apart", apart);
         state.nodes("met", met);
-        state.nodes("hanging", hanging);
+        state.nodes("absent", absent);
         state.nodes("untried", untried);
         state.nodes("awaited", awaited);
     }

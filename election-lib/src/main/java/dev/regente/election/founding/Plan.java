@@ -5,12 +5,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * How a node takes part in its elections for now. A plan can change until the node has voted or known a leader.
+ * How a node takes part in its elections for now.
  *
  * @param voters the voters with which the elections run; a node that is not among them observes
  * @param hold why the node may neither vote nor lead
- * @param concerned the nodes that {@code hold} is about. Without a hold, the dropped voters if those that remain are no
- *     majority of the stored ones
+ * @param concerned the nodes that {@code hold} is about. Without a hold, the silent voters without which a new node
+ *     would found the cluster
  */
 public record Plan(Voters voters, Lineage lineage, Basis basis, Hold hold, Set<NodeId> concerned) {
 
@@ -19,9 +19,7 @@ public record Plan(Voters voters, Lineage lineage, Basis basis, Hold hold, Set<N
         /** They are the node's own, from its settings or from its data directory. */
         OWN,
         /** They are those of a cluster that a new node has seen. The node must not found a cluster with them. */
-        SEEN,
-        /** They follow from an edit at a full stop. The leader makes the remaining changes without an operator. */
-        FULL_STOP
+        SEEN
     }
 
     /** Why a node may neither vote nor lead. */
@@ -29,15 +27,23 @@ public record Plan(Voters voters, Lineage lineage, Basis basis, Hold hold, Set<N
         NONE,
         /** It has not finished looking for a running cluster. */
         LOOKING,
-        /** Nodes of an earlier release run, and refuse its connections. */
+        /** It has seen a member that it cannot follow: a stopped one, or one of an earlier release that refuses it. */
         REFUSED,
-        /** It cannot replace the stored voters until more of those that remain run with the same settings. */
+        /** It founds a cluster only with all voters, and some have not answered that they are new. */
+        AWAITS_FOUNDERS,
+        /** It cannot replace the stored voters until more nodes run with the same settings. */
         AWAITS_VOTERS,
+        /** It has given up the stored voters for a list that its settings no longer have, and others may apply it. */
+        WITHDRAWS_EDIT,
         /** The cluster has other voters than its settings, and an attached kernel cannot run with those. */
         NEEDS_OWN_VOTERS,
         /** The cluster has gone on without it after a full stop. */
         LEFT_BEHIND,
-        /** Its cluster was founded apart from a larger one. */
+        /** Nodes of another cluster hold it (rule F6). */
+        OTHER_CLUSTER,
+        /** Another voter was forced to go on without it (rule F5). */
+        DROPPED,
+        /** Release 0.7 has stopped it, because its cluster was founded apart from a larger one. */
         FOUNDED_APART,
         /** Its record cannot be written. */
         CANNOT_WRITE
@@ -50,6 +56,11 @@ public record Plan(Voters voters, Lineage lineage, Basis basis, Hold hold, Set<N
 
     Plan(Voters voters, Lineage lineage, Basis basis) {
         this(voters, lineage, basis, Hold.NONE, Set.of());
+    }
+
+    /** Returns whether only an operator can make the data directory usable again. */
+    public boolean isStoppedForGood() {
+        return hold == Hold.DROPPED || hold == Hold.FOUNDED_APART;
     }
 
     /** Returns whether the node could vote under {@code previous}, and now has other voters or another lineage. */

@@ -23,14 +23,9 @@ record Planner(FoundingSettings settings, FoundingRecord stored, PeerReports pee
         } else if (stored.voters().isUnknown()) {
             plan = planAfterUpgrade();
         } else {
-            plan = settings.isRestored() ? planAfterRestore() : planForFormerMember();
+            plan = planForFormerMember();
         }
-        if (settings.hasVoters(plan.voters())) {
-            return plan.with(settings.voters());
-        } else if (settings.changes() == Changes.SETTINGS_ONLY && plan.hold() == Hold.NONE) {
-            plan = plan.held(Hold.NEEDS_OWN_VOTERS, plan.voters().ids());
-        }
-        return plan.with(plan.voters().withAddressesOf(settings.members()));
+        return plan;
     }
 
     // --- a new node (F1, F2)
@@ -38,12 +33,19 @@ record Planner(FoundingSettings settings, FoundingRecord stored, PeerReports pee
     private Plan planForNewNode() {
         Voters own = settings.voters();
         Plan asConfigured = new Plan(own, Lineage.UNKNOWN, Basis.OWN);
-        if (settings.disk() != FoundingSettings.Disk.ORDINARY || !own.contains(settings.self())) {
-            return asConfigured;
+        if (settings.disk() == FoundingSettings.Disk.REPLACEMENT || !own.contains(settings.self())) {
+            // Such a node learns its lineage over a connection, which a forced cluster accepts only once it has it.
+            return peers.findAnswers(peer -> peer.isRunning() && peer.lineage().isForced()).stream()
+                    .findFirst()
+                    .map(peer -> new Plan(own, peer.lineage(), Basis.OWN))
+                    .orElse(asConfigured);
         }
         Optional<NodeReport> same = peers.find(peer -> peer.isRunning() && isConfigured(peer));
         if (same.isPresent()) {
-            return new Plan(own, same.get().lineage(), Basis.OWN);
+            Lineage lineage = same.get().lineage();
+            // Nodes that start together may still be founding the cluster that this peer already reports.
+            boolean mayFound = !settings.foundsOnlyWithAll() && !lineage.differsFrom(Lineage.foundedBy(own));
+            return new Plan(own, lineage, mayFound ? Basis.OWN : Basis.SEEN);
         }
         Optional<NodeReport> other = peers.find(peer -> peer.isRunning() && hasVotersBesideSelf(peer))
                 .or(() -> peers.find(peer -> peer.stage() == Stage.EDITED && isConfigured(peer)))
@@ -54,15 +56,37 @@ record Planner(FoundingSettings settings, FoundingRecord stored, PeerReports pee
         if (stored.standing() == Standing.SAW_CLUSTER && !stored.voters().isUnknown()) {
             return new Plan(stored.voters(), stored.lineage(), Basis.SEEN);
         }
-        if (peers.isAcceptedByEarlierRelease()) {
+        Set<NodeId> stopped = new TreeSet<>();
+        peers.findAll(peer -> peer.stage() == Stage.STOPPED && own.contains(peer.node()))
+                .forEach(peer -> stopped.add(peer.node()));
+        Plan besideMember = new Plan(own, Lineage.UNKNOWN, Basis.SEEN);
+        if (!stopped.isEmpty()) {
+            return besideMember.held(Hold.REFUSED, stopped);
+        } else if (peers.isAcceptedByEarlierRelease()) {
             return asConfigured;
         } else if (peers.isLooking()) {
             return asConfigured.held(Hold.LOOKING);
+        } else if (stored.standing() == Standing.SAW_CLUSTER
+                || !peers.findRefusing().isEmpty()) {
+            return besideMember.held(Hold.REFUSED, peers.findRefusing());
         }
-        if (stored.standing() == Standing.SAW_CLUSTER || !peers.findRefusing().isEmpty()) {
-            return new Plan(own, Lineage.UNKNOWN, Basis.SEEN).held(Hold.REFUSED, peers.findRefusing());
+        return planFounding(asConfigured);
+    }
+
+    private Plan planFounding(Plan asConfigured) {
+        Voters own = settings.voters();
+        Set<NodeId> missing = own.ids();
+        missing.remove(settings.self());
+        if (settings.foundsOnlyWithAll()) {
+            peers.findAnswers(peer -> peer.stage() == Stage.NEW && isConfigured(peer))
+                    .forEach(peer -> missing.remove(peer.node()));
+            if (!missing.isEmpty()) {
+                return asConfigured.held(Hold.AWAITS_FOUNDERS, missing);
+            }
         }
-        return new Plan(own, Lineage.foundedBy(own), Basis.OWN);
+        missing.removeIf(id -> peers.findLatest(id).isPresent());
+        Lineage lineage = settings.isRestored() ? Lineage.UNKNOWN : Lineage.foundedBy(own);
+        return new Plan(own, lineage, Basis.OWN, Hold.NONE, missing);
     }
 
     /** Returns whether the peer runs with the voters in this node's settings. */
@@ -75,26 +99,41 @@ record Planner(FoundingSettings settings, FoundingRecord stored, PeerReports pee
         return peer.voters().ids().stream().anyMatch(id -> !id.equals(settings.self()));
     }
 
-    // --- a former member (F3, F4)
+    // --- a former member (F3)
 
+    /** Keeps the stored voters. Only their order can change here, which leaves all majorities as they are. */
     private Plan planForFormerMember() {
         Plan asStored = new Plan(stored.voters(), stored.lineage(), Basis.OWN);
-        Optional<NodeReport> fellow = peers.find(this::runsWithStoredVoters);
-        Optional<NodeReport> successor =
-                peers.find(peer -> peer.stage() != Stage.STOPPED && peer.ranAs().descendsFrom(stored.lineage()));
-        boolean isEdited = !settings.hasVoters(stored.voters());
-        if (fellow.isPresent() && (fellow.get().hasLeader() || (isEdited && successor.isEmpty()))) {
-            // The running nodes decide the order of the ring.
+        // The running nodes decide the order of the ring. Nodes that both count as running must not swap theirs.
+        Optional<NodeReport> fellow = peers.find(peer -> runsWithStoredVoters(peer)
+                && (peer.hasLeader()
+                        || (awaitsFullStop() && stored.voters().contains(peer.node()))
+                        || (!settings.hasVoters(stored.voters())
+                                && !awaitsFullStop()
+                                && peer.node().compareTo(settings.self()) < 0)));
+        if (fellow.isPresent()) {
             Voters theirs = fellow.get().voters();
             return theirs.ids().equals(stored.voters().ids()) ? asStored.with(theirs) : asStored;
-        } else if (successor.isPresent()) {
-            return planBesideSuccessor(successor.get(), asStored);
-        } else if (!isEdited
-                || peers.hasHangingPeerAmong(stored.voters())
-                || peers.find(this::objectsToEdit).isPresent()) {
+        } else if (!awaitsFullStop()) {
             return asStored;
+        } else if (peers.isLooking()) {
+            return asStored.held(Hold.LOOKING);
         }
-        return peers.isLooking() ? asStored.held(Hold.LOOKING) : planAfterFullStop();
+        boolean isEditedOtherwise = peers.find(peer -> peer.stage() == Stage.EDITED
+                        && stored.voters().contains(peer.node())
+                        && !peer.wanted().equals(settings.voters().ids()))
+                .isPresent();
+        return isReordered() && !isEditedOtherwise ? asStored.with(settings.voters()) : asStored;
+    }
+
+    /** Returns whether the settings have an edit that applies only if no cluster runs. */
+    boolean awaitsFullStop() {
+        return isReordered() || (settings.changes() != Changes.BY_LEADER && !settings.hasVoters(stored.voters()));
+    }
+
+    boolean isReordered() {
+        return !settings.hasVoters(stored.voters())
+                && settings.voters().ids().equals(stored.voters().ids());
     }
 
     private boolean runsWithStoredVoters(NodeReport peer) {
@@ -105,76 +144,18 @@ record Planner(FoundingSettings settings, FoundingRecord stored, PeerReports pee
                         || peer.voters().isUnknown());
     }
 
-    /** Returns whether the peer leads another cluster, or is a voter whose settings were edited in another way. */
-    private boolean objectsToEdit(NodeReport peer) {
-        boolean isEditedOtherwise = peer.stage() == Stage.EDITED
-                && stored.voters().contains(peer.node())
-                && !peer.ranAs().isForeignTo(stored.lineage())
-                && !peer.wanted().equals(settings.voters().ids());
-        return isEditedOtherwise || peer.hasLeader();
-    }
-
-    /** The peer's cluster has replaced the stored voters while this node was away. */
-    private Plan planBesideSuccessor(NodeReport peer, Plan asStored) {
-        boolean isLeftOut =
-                stored.voters().contains(settings.self()) && !peer.voters().contains(settings.self());
-        boolean tookPart = !isLeftOut && peer.ranAs().equals(stored.lineage().continuedBy(peer.voters()));
-        return tookPart || !settings.hasLog()
-                ? new Plan(peer.voters(), peer.lineage(), Basis.SEEN)
-                : asStored.held(Hold.LEFT_BEHIND, peer.voters().ids());
-    }
-
-    private Plan planAfterFullStop() {
-        Voters before = stored.voters();
-        Voters wanted = settings.voters();
-        Voters remaining = wanted.retain(before.ids());
-        if (before.ids().equals(wanted.ids())) {
-            return new Plan(wanted, stored.lineage(), Basis.OWN);
-        }
-        boolean leaderChanges = settings.changes() == Changes.BY_LEADER;
-        if (leaderChanges && remaining.members().size() >= before.quorum() && remaining.canElect()) {
-            // Only a majority of the stored voters is sure to have the latest term and all acknowledged data.
-            return new Plan(before, stored.lineage(), Basis.FULL_STOP);
-        }
-        Set<NodeId> absent = remaining.ids();
-        absent.removeIf(id -> id.equals(settings.self()) || peers.hasSameEdit(id, wanted));
-        int present = remaining.members().size() - absent.size();
-        if (!absent.isEmpty() && present < before.quorum()) {
-            return new Plan(before, stored.lineage(), Basis.OWN).held(Hold.AWAITS_VOTERS, absent);
-        }
-        Voters next = leaderChanges && remaining.canElect() ? remaining : wanted;
-        Set<NodeId> lostMajority = present < before.quorum() ? before.without(remaining) : new TreeSet<>();
-        return new Plan(next, stored.lineage().continuedBy(next), Basis.FULL_STOP, Hold.NONE, lostMajority);
-    }
-
-    // --- a restored directory, and one of release 0.6 (F7)
-
-    /** The settings may correct a mistake of the restore, so they apply unless that endangers the restored cluster. */
-    private Plan planAfterRestore() {
-        Plan asConfigured = new Plan(settings.voters(), Lineage.UNKNOWN, Basis.OWN);
-        Plan asStored = asConfigured.with(stored.voters());
-        if (settings.hasVoters(stored.voters())
-                || peers.find(peer -> peer.hasLeader() && runsWithStoredVoters(peer))
-                        .isPresent()) {
-            return asStored;
-        } else if (peers.isLooking()) {
-            return asStored.held(Hold.LOOKING);
-        }
-        boolean grows = settings.changes() == Changes.BY_LEADER
-                && stored.voters().isPartOf(settings.voters())
-                && peers.hasEmptyDiskAmong(settings.voters().without(stored.voters()));
-        return grows ? new Plan(stored.voters(), Lineage.UNKNOWN, Basis.FULL_STOP) : asConfigured;
-    }
+    // --- a directory of release 0.6 (F7)
 
     private Plan planAfterUpgrade() {
         Voters own = settings.voters();
         Plan asConfigured = new Plan(own, Lineage.UNKNOWN, Basis.OWN);
-        Optional<NodeReport> same =
-                peers.find(peer -> peer.isRunning() && (isConfigured(peer) || peer.hasChangedMembers()));
+        Optional<NodeReport> same = peers.find(peer ->
+                peer.isRunning() && !peer.lineage().isForced() && (isConfigured(peer) || peer.hasChangedMembers()));
         if (same.isPresent()) {
             return new Plan(own, same.get().lineage(), Basis.OWN);
         }
         Optional<NodeReport> other = peers.find(peer -> peer.isRunning()
+                && !peer.lineage().isForced()
                 && peer.voters().contains(settings.self())
                 && (peer.hasLeader() || peers.wasMet(peer.node())));
         if (other.isPresent()) {

@@ -17,10 +17,16 @@ public record Voters(List<Member> members) {
 
     /** Keeps only the members that vote. */
     public Voters {
-        members = members.stream()
-                .filter(Member::votes)
-                .map(each -> new Member(each.id(), each.role(), each.priority(), each.address(), 0))
-                .toList();
+        List<Member> voting = new ArrayList<>();
+        for (Member each : members) {
+            if (each.votes()) {
+                voting.add(
+                        each.identity() == 0
+                                ? each
+                                : new Member(each.id(), each.role(), each.priority(), each.address(), 0));
+            }
+        }
+        members = List.copyOf(voting);
     }
 
     public boolean isUnknown() {
@@ -34,15 +40,25 @@ public record Voters(List<Member> members) {
 
     /** Returns the ids as a new sorted set. */
     public Set<NodeId> ids() {
-        return new TreeSet<>(order());
+        Set<NodeId> ids = new TreeSet<>();
+        members.forEach(each -> ids.add(each.id()));
+        return ids;
     }
 
     public boolean contains(NodeId id) {
         return members.stream().anyMatch(each -> each.id().equals(id));
     }
 
+    boolean isOnly(NodeId id) {
+        return members.size() == 1 && contains(id);
+    }
+
     int quorum() {
         return members.size() / 2 + 1;
+    }
+
+    public boolean hasMajorityAmong(Collection<NodeId> ids) {
+        return members.stream().filter(each -> ids.contains(each.id())).count() >= quorum();
     }
 
     boolean canElect() {

@@ -29,6 +29,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Rule numbers such as R15 refer to {@code docs/internals/protocol/confirmation.md}.
  */
 public final class MemberClient {
+    /** Part of each advice to give up one of two clusters. */
+    public static final String CHECK_DATA =
+            "Before you give up a data directory, see which side has the data. For a stopped"
+                    + " sales server, 'regente server verify --file DIR/sales.db' counts the sales, and \"Bring sales back\" in the"
+                    + " manual copies them. The library itself stores only votes there";
+
     private static final long PAUSE_NANOS = 100_000_000;
 
     /** Sends one admin request to one node. */
@@ -146,8 +152,9 @@ public final class MemberClient {
             if (request instanceof MemberRequest.Add add && !add.force() && isNewNodeUnableToVote(add)) {
                 return new Refused(
                         add.id() + " runs as a cluster of its own, or its disk is stale, so it would never vote:"
-                                + " stop it, move its data directory away, and start it with --peers listing the members, and"
-                                + " itself as /observer. If it is a voter already, run 'regente node replace' there");
+                                + " stop it. " + CHECK_DATA
+                                + ". Then move the directory away, and start the node with --peers listing"
+                                + " the members, and itself as /observer. If it is a voter already, run 'regente node replace' there");
             }
             MemberAnswer answer = lastLeader == null ? explainMissingLeader(found) : sendToLeader(lastLeader, request);
             if (answer instanceof Done || answer instanceof Refused) {

@@ -2,6 +2,7 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.founding.FoundingKernel;
+import dev.regente.election.founding.Lineage;
 import dev.regente.election.founding.NodeReport;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
@@ -11,6 +12,7 @@ import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.AdminRequest;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Runs a node's {@link FoundingKernel}. Reports travel as admin requests, which a node answers even if it refuses the
@@ -18,7 +20,7 @@ import java.util.Optional;
  */
 public final class FoundingHost extends KernelHost<NodeReport> {
     /** A node of an earlier release reads only the first word, and answers with its members. */
-    static final String REQUEST = "members report\n";
+    public static final String REQUEST = "members report\n";
 
     static final String NO_REPORT = "wait this node has no report";
 
@@ -74,9 +76,14 @@ public final class FoundingHost extends KernelHost<NodeReport> {
     }
 
     /** Sets the lineage that greetings compare, and whether this node expects to be refused over its voters. */
-    public void setLineage(String id, boolean isUndecided) {
+    public void setLineage(Lineage lineage, boolean isUndecided) {
         node.mesh.setUndecided(isUndecided);
-        node.mesh.setLineage(id);
+        node.mesh.setLineage(lineage.id(), lineage.isForced());
+    }
+
+    /** See {@link dev.regente.election.tcp.Mesh#leaveCluster}. */
+    public void leaveCluster() {
+        node.mesh.leaveCluster();
     }
 
     @Override
@@ -90,13 +97,18 @@ public final class FoundingHost extends KernelHost<NodeReport> {
     }
 
     private void onAnswer(NodeId peer, String answer) {
-        Optional<NodeReport> report = answer.startsWith(ANSWER)
+        requestNow(readAnswer(peer, answer, owner::readEarlierAnswer)
+                .<Ask>map(FoundingAsk.Answer::new)
+                .orElseGet(() -> new FoundingAsk.NoAnswer(peer, false)));
+    }
+
+    /** Returns the report in a peer's answer to {@link #REQUEST}; empty if it has none. */
+    public static Optional<NodeReport> readAnswer(
+            NodeId peer, String answer, BiFunction<NodeId, String, Optional<NodeReport>> ofEarlierRelease) {
+        return answer.startsWith(ANSWER)
                 ? decode(answer.substring(ANSWER.length()))
                         .filter(it -> it.node().equals(peer))
-                : owner.readEarlierAnswer(peer, answer);
-        report.ifPresentOrElse(
-                it -> deliverEvent(new Event.Received<>(peer, it)),
-                () -> requestNow(new FoundingAsk.NoAnswer(peer, false)));
+                : ofEarlierRelease.apply(peer, answer);
     }
 
     /** Delivers a peer's report, and returns this node's. A certificate may report only for its own node. */

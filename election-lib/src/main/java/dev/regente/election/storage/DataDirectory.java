@@ -97,6 +97,20 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /** The node to which a directory belongs. */
+    public record Owner(String cluster, NodeId node) {}
+
+    /** Reads the owner without opening the directory, or throws if it is no data directory. */
+    public static Owner readOwner(Path directory) throws StorageException {
+        DirectoryMeta meta = DirectoryMeta.read(directory);
+        if (meta == null) {
+            throw new StorageException(
+                    directory + " is not the data directory of a node, or you may not read it: the file '"
+                            + DirectoryMeta.FILE + "' was not found there");
+        }
+        return new Owner(meta.cluster(), meta.self());
+    }
+
     private static FileChannel lock(Path directory) throws StorageException {
         try {
             FileChannel lockFile = ProcessLock.tryOpen(

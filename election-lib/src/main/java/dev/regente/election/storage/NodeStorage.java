@@ -92,9 +92,9 @@ public final class NodeStorage implements AutoCloseable {
         }
     }
 
-    /** Returns whether the {@linkplain #openTable table} of the data directory has rows. */
-    public boolean hasRows() {
-        return table != null && !table.takeRestored().isEmpty();
+    /** Returns the rows that the {@linkplain #openTable table} of the data directory has. */
+    public List<Store> listRows() {
+        return table == null ? List.of() : table.listRows();
     }
 
     /** Opens one row of the {@linkplain #openTable table} as a store that keeps its last record. Thread-safe. */

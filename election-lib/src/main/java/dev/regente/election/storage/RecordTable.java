@@ -114,6 +114,10 @@ public final class RecordTable implements Store {
         return new Row(name);
     }
 
+    List<Store> listRows() {
+        return rows.keySet().stream().<Store>map(Row::new).toList();
+    }
+
     /** Returns all rows that were ever written, sorted by name. */
     @Override
     public List<Value> takeRestored() {

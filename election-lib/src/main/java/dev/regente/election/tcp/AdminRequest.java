@@ -19,7 +19,8 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
     /** The node id that admin clients use. No real node has it. */
     public static final NodeId ASKER = NodeId.of(Integer.MAX_VALUE - 1);
 
-    private static final long TIMEOUT_SECONDS = 4;
+    /** Longer than the usual deadline of an inquiry, whose failure says more. */
+    private static final long TIMEOUT_SECONDS = 5;
 
     /**
      * The identity of an admin client, as seen by the node that receives its request.
@@ -58,7 +59,7 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
                                 address,
                                 text,
                                 question.answer::complete,
-                                problem -> question.onFailure(new IOException(problem.reason())))));
+                                problem -> question.onFailure(new MeshException(problem)))));
                 return question.answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } finally {
                 loop.stop();
@@ -66,7 +67,9 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
         } catch (CredentialException | IOException e) {
             throw new MeshException(e.getMessage(), e);
         } catch (ExecutionException e) {
-            throw new MeshException(e.getCause().getMessage());
+            throw e.getCause() instanceof MeshException it
+                    ? it
+                    : new MeshException(e.getCause().getMessage());
         } catch (TimeoutException e) {
             throw new MeshException("no answer within " + TIMEOUT_SECONDS + " s");
         }

@@ -41,6 +41,10 @@ final class GreetingPolicy {
 
     /** See {@link Mesh#setUndecided}. */
     boolean isUndecided;
+    /** See {@link Mesh#setLineage}. */
+    boolean requiresLineage;
+    /** See {@link Mesh#leaveCluster}. */
+    boolean hasLeft;
 
     private final MeshConfig config;
     private final Map<String, String> facts;
@@ -62,13 +66,18 @@ final class GreetingPolicy {
 
     /** Sets the lineage, and returns whether peers with the previous one are refused from now on. */
     boolean replaceLineage(String id) {
-        boolean conflicts = conflictsWithLineage(id);
+        boolean conflicts = conflictsWithLineage(id) || (requiresLineage && !id.equals(lineage));
         lineage = id;
         return conflicts;
     }
 
     private boolean conflictsWithLineage(@Nullable String other) {
         return lineage != null && other != null && !lineage.isEmpty() && !other.isEmpty() && !lineage.equals(other);
+    }
+
+    private boolean refusesLineageOf(Hello hello) {
+        String theirs = findLineage(hello);
+        return hasLeft || conflictsWithLineage(theirs) || (requiresLineage && (theirs == null || theirs.isEmpty()));
     }
 
     private static @Nullable String findLineage(Hello hello) {
@@ -84,9 +93,7 @@ final class GreetingPolicy {
         return (isUndecided || hello.channels().contains(UNDECIDED))
                 && findClusterMismatch(hello.cluster()) == null
                 && hello.to().equals(config.self())
-                && (!listed.contains(hello.from())
-                        || !hasSameVoters(hello.facts())
-                        || conflictsWithLineage(findLineage(hello)));
+                && (!listed.contains(hello.from()) || !hasSameVoters(hello.facts()) || refusesLineageOf(hello));
     }
 
     boolean isOfEarlierReleaseWithOtherVoters(Hello hello) {
@@ -173,7 +180,7 @@ final class GreetingPolicy {
         if (hello.from().equals(self)) {
             return "both nodes have the id " + self + ": give each node its own";
         }
-        if (conflictsWithLineage(findLineage(hello))) {
+        if (refusesLineageOf(hello)) {
             return hello.from() + " and " + self + " belong to two clusters of the same name, which share no data";
         }
         if (peersChange) {

@@ -85,6 +85,7 @@ final class Link implements EventLoop.ChannelHandler {
     private boolean unanswered;
     private boolean probing;
     private boolean hasFallenSilent;
+    private boolean wasAccepted;
     private int quietTicks;
     private long answeredProbes;
 
@@ -207,6 +208,7 @@ final class Link implements EventLoop.ChannelHandler {
      * greeting if no authentication is required.
      */
     void onConnected() {
+        wasAccepted = true;
         state = chooseInitialState();
         key.interestOps(SelectionKey.OP_READ);
         if (state == State.PROVING) {
@@ -532,6 +534,11 @@ final class Link implements EventLoop.ChannelHandler {
     /** Returns whether the TCP connection was established, and has then timed out. */
     boolean hasFallenSilent() {
         return hasFallenSilent;
+    }
+
+    /** Returns whether the other side has accepted this dialled connection, also after it has closed. */
+    boolean wasAccepted() {
+        return wasAccepted;
     }
 
     private void onTimeout() {

@@ -88,9 +88,10 @@ public final class Mesh {
     /**
      * Why an admin request got no answer.
      *
-     * @param hangs whether the other side has accepted the connection, and then stayed silent
+     * @param wasAccepted whether the other side has accepted the connection
+     * @param hangs whether it has then stayed silent
      */
-    public record Unanswered(String reason, boolean hangs) {}
+    public record Unanswered(String reason, boolean wasAccepted, boolean hangs) {}
 
     /** Receives the messages of one channel. Called on the event loop. */
     public interface Receiver {
@@ -256,8 +257,22 @@ public final class Mesh {
         }
     }
 
-    /** Sets the text that tells this node's cluster from others of its name; empty if it is not known. */
-    public void setLineage(String id) {
+    /** Closes the connections to all peers, and neither opens nor accepts another. Admin requests still work. */
+    public void leaveCluster() {
+        if (!greeting.hasLeft && !closing) {
+            greeting.hasLeft = true;
+            disconnectPeers("this node has stopped for good");
+            peers.replace(Map.of());
+        }
+    }
+
+    /**
+     * Sets the text that tells this node's cluster from others of its name; empty if it is not known.
+     *
+     * @param isRequired whether peers that do not know theirs are refused too
+     */
+    public void setLineage(String id, boolean isRequired) {
+        greeting.requiresLineage = isRequired;
         if (greeting.replaceLineage(id) && !closing) {
             disconnectPeers("this node now belongs to another cluster");
         }

@@ -7,6 +7,8 @@ package dev.regente.election.tcp;
 public final class MeshException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private boolean isUnreachable;
+
     /** Creates an exception without a cause. */
     public MeshException(String message) {
         super(message);
@@ -14,5 +16,15 @@ public final class MeshException extends Exception {
 
     MeshException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    MeshException(Mesh.Unanswered problem) {
+        super(problem.reason());
+        isUnreachable = !problem.wasAccepted();
+    }
+
+    /** Returns whether an admin request has failed because nothing accepted a connection at the address. */
+    public boolean isUnreachable() {
+        return isUnreachable;
     }
 }

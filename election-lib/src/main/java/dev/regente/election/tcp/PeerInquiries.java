@@ -55,7 +55,8 @@ final class PeerInquiries {
 
         void fail(String reason) {
             boolean hangs = peer.attempt != null && peer.attempt.hasFallenSilent();
-            finish(request -> request.onFailure().accept(new Mesh.Unanswered(reason, hangs)));
+            boolean wasAccepted = peer.attempt != null && peer.attempt.wasAccepted();
+            finish(request -> request.onFailure().accept(new Mesh.Unanswered(reason, wasAccepted, hangs)));
         }
 
         private void finish(Consumer<Request> outcome) {

@@ -4,11 +4,11 @@ import static dev.regente.election.founding.EditedCluster.MILLI;
 import static dev.regente.election.founding.EditedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.founding.EditedCluster.Node;
-import dev.regente.election.founding.FoundingSettings.Changes;
+import dev.regente.election.founding.EditedCluster.Kind;
+import dev.regente.election.founding.FoundingInvariants.Exemption;
+import dev.regente.election.founding.Plan.Hold;
 import dev.regente.election.kernel.NodeId;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -21,100 +21,234 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs the founding rules and the election together, under random and under all short sequences of edits. */
+/** Runs the founding rules and the election together, and holds them to the {@link FoundingInvariants}. */
 class FoundingSimulationTest {
     private static final boolean LONG = Boolean.getBoolean("regente.long");
+    private static final List<Integer> ONE = List.of(1);
+    private static final List<Integer> THREE = List.of(1, 2, 3);
+    private static final List<Integer> FIVE = List.of(1, 2, 3, 4, 5);
     private static final List<List<Integer>> STEPS = listSteps();
 
-    @Test
-    void randomEditsNeverGiveASecondGroup() {
-        Map<String, Integer> reached = runRandomEdits(0, 60);
-        assertThat(reached.keySet())
-                .contains("LOOKING", "SEEN", "FULL_STOP", "AWAITS_VOTERS", "NEEDS_OWN_VOTERS", "FOUNDED_APART")
-                .contains("join INVITED", "join UNLESS_REMOVED", "removal", "all ready");
+    private static EditedCluster found(Kind kind, List<Integer> voters, long seed) {
+        EditedCluster cluster = new EditedCluster(kind, seed % 2 == 1, seed);
+        new RandomOperator(cluster, seed).restartAll(voters);
+        return cluster;
     }
 
-    @Test
-    @Tag("slow")
-    void manyRandomEditsNeverGiveASecondGroup() {
-        int runs = LONG ? 30_000 : 700;
-        Map<String, Integer> reached = runRandomEdits(60, runs);
-        System.out.println("runs that reached each state, of " + runs + ": " + reached);
-        assertThat(reached.get("all ready")).isGreaterThan(runs / 2);
-        assertThat(reached).containsKey("LEFT_BEHIND");
-    }
-
-    private static Map<String, Integer> runRandomEdits(int firstSeed, int runs) {
-        Map<String, Integer> reached = new TreeMap<>();
-        for (int seed = firstSeed; seed < firstSeed + runs; seed++) {
-            Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-            Changes changes = List.of(Changes.values()).get(Math.max(0, random.nextInt(4) - 1));
-            boolean hasLog = changes == Changes.SETTINGS_ONLY || (changes == Changes.BY_LEADER && random.nextBoolean());
-            EditedCluster cluster = new EditedCluster(random.nextBoolean(), changes, hasLog, seed);
-            List<Integer> voters = drawVoters(random);
-            for (int id : voters) {
-                cluster.start(id, voters, false);
-            }
-            cluster.run(4 * SECOND);
-            for (int step = random.nextInt(12); step >= 0; step--) {
-                voters = step == 0 || random.nextInt(3) == 0 ? drawVoters(random) : voters;
-                int kind = random.nextInt(8);
-                if (kind == 0) {
-                    IntStream.rangeClosed(1, 5).forEach(cluster::stop);
-                } else if (kind < 3) {
-                    cluster.stop(1 + random.nextInt(5));
-                } else {
-                    boolean joins = changes == Changes.BY_LEADER && random.nextInt(3) == 0;
-                    cluster.start(voters.get(random.nextInt(voters.size())), voters, joins);
-                }
-                cluster.run(random.nextInt(random.nextBoolean() ? 300 : 5000) * MILLI);
-            }
-            checkGroupsThatHaveMet(cluster);
-            checkFullStop(cluster, voters, changes);
-            cluster.reached.forEach(each -> reached.merge(each, 1, Integer::sum));
+    /** Restarts these machines one by one. */
+    private static void roll(EditedCluster cluster, List<Integer> machines, List<Integer> peers) {
+        for (int machine : machines) {
+            cluster.start(machine, peers, false);
+            cluster.run(3 * SECOND);
         }
-        return reached;
     }
 
-    private static List<Integer> drawVoters(Random random) {
-        List<Integer> ids = new ArrayList<>(List.of(1, 2, 3, 4, 5));
-        if (random.nextInt(4) == 0) {
-            Collections.shuffle(ids, random);
+    private static void assertReady(EditedCluster cluster, List<Integer> voters) {
+        cluster.run(4 * SECOND);
+        cluster.check(cluster.areReadyVoters(voters), "the voters are " + voters);
+    }
+
+    private static void assertHold(EditedCluster cluster, int machine, Hold hold) {
+        cluster.run(6 * SECOND);
+        cluster.check(cluster.running.get(machine).plan().hold() == hold, machine + " has the hold " + hold);
+    }
+
+    private static void command(EditedCluster cluster, int machine, boolean adds) {
+        for (int step = 0; step < 10; step++) {
+            cluster.advanceChange(1, cluster.running.get(1).plan().voters(), machine, adds);
+            cluster.run(200 * MILLI);
         }
-        return List.copyOf(ids.subList(0, 1 + random.nextInt(5)));
     }
 
-    /** Every sequence of starts and stops of three nodes, each start with any list of voters that has the node. */
+    // --- stories
+
     @ParameterizedTest
-    @EnumSource(Changes.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DISKLESS")
+    void miseditedNodeNeverLeadsAlone(Kind kind) {
+        EditedCluster cluster = found(kind, THREE, 0);
+        cluster.partition(Set.of(1));
+        roll(cluster, ONE, ONE);
+        assertThat(cluster.running.get(1).decision.edit().silent()).containsExactly(NodeId.of(2), NodeId.of(3));
+        cluster.partition(Set.of());
+        roll(cluster, ONE, THREE);
+        assertReady(cluster, THREE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WITH_LOG", "RESTORED", "DISKLESS"})
+    void rollingEditAddsVotersAndRemovesOnlyStoppedOnes(Kind kind) {
+        EditedCluster cluster = found(kind, ONE, 0);
+        roll(cluster, List.of(5, 4, 3, 2, 1), FIVE);
+        assertReady(cluster, FIVE);
+        roll(cluster, THREE, THREE);
+        assertReady(cluster, FIVE);
+        List.of(4, 5).forEach(cluster::stop);
+        assertReady(cluster, THREE);
+        cluster.run(6 * SECOND);
+        long reports = cluster.reports;
+        cluster.run(3 * SECOND);
+        assertThat(cluster.reports).as("a settled cluster sends no reports").isEqualTo(reports);
+    }
+
+    @Test
+    void laggingListUndoesNoCommand() {
+        EditedCluster cluster = found(Kind.PLAIN, THREE, 0);
+        roll(cluster, List.of(4, 5), FIVE);
+        command(cluster, 4, true);
+        command(cluster, 5, true);
+        roll(cluster, THREE, List.of(1, 2, 3, 4));
+        cluster.stop(5);
+        cluster.run(4 * SECOND);
+        roll(cluster, List.of(5), FIVE);
+        assertReady(cluster, FIVE);
+        command(cluster, 4, false);
+        assertReady(cluster, List.of(1, 2, 3, 5));
+    }
+
+    @Test
+    void nodeWhoseKnownVotersHaveAllLeftFindsTheCluster() {
+        EditedCluster cluster = found(Kind.PLAIN, THREE, 0);
+        cluster.stop(3);
+        command(cluster, 3, false);
+        roll(cluster, List.of(4, 5), List.of(1, 2, 4, 5));
+        List.of(4, 5).forEach(machine -> command(cluster, machine, true));
+        List.of(2, 1).forEach(machine -> command(cluster, machine, false));
+        List.of(1, 2).forEach(cluster::stop);
+        roll(cluster, List.of(3), List.of(3, 4, 5));
+        assertThat(cluster.running.get(3).decision.edit().voters().ids()).containsExactly(NodeId.of(4), NodeId.of(5));
+        roll(cluster, List.of(4, 5), List.of(3, 4, 5));
+        assertReady(cluster, List.of(3, 4, 5));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DISKLESS")
+    void droppedVotersStopOnceTheyReachTheForcedNode(Kind kind) {
+        EditedCluster cluster = found(kind, THREE, 0);
+        cluster.stopAll();
+        cluster.forceAlone(1);
+        roll(cluster, List.of(2, 3), THREE);
+        assertThat(cluster.invariants.exemptions).containsExactly(Exemption.DROPPED_VOTERS_LED);
+        roll(cluster, ONE, ONE);
+        assertReady(cluster, ONE);
+        cluster.stop(1);
+        roll(cluster, List.of(2, 3), THREE);
+        assertHold(cluster, 2, Hold.DROPPED);
+        assertHold(cluster, 3, Hold.DROPPED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "3"})
+    void holdOutlastsAPartitionButNotSilenceAtTheNextStart(int listed) {
+        EditedCluster cluster = found(Kind.WITH_LOG, ONE, 0);
+        cluster.stop(1);
+        roll(cluster, List.of(2, 3), THREE);
+        assertThat(cluster.invariants.exemptions).containsExactly(Exemption.FOUNDED_APART);
+        assertThat(cluster.running.get(3).decision.foundedWithout()).containsExactly(NodeId.of(1));
+        roll(cluster, ONE, THREE.subList(0, listed));
+        cluster.stop(3);
+        roll(cluster, ONE, THREE.subList(0, listed));
+        cluster.partition(Set.of(1));
+        assertHold(cluster, 1, Hold.OTHER_CLUSTER);
+        roll(cluster, ONE, ONE);
+        assertReady(cluster, ONE);
+    }
+
+    @Test
+    void newNodesThatFoundOnlyWithAllWaitForTheOldOne() {
+        EditedCluster cluster = found(Kind.WITH_LOG, ONE, 0);
+        cluster.foundsOnlyWithAll = true;
+        cluster.stop(1);
+        roll(cluster, List.of(2, 3), THREE);
+        assertHold(cluster, 2, Hold.AWAITS_FOUNDERS);
+        roll(cluster, ONE, THREE);
+        assertReady(cluster, THREE);
+        assertThat(cluster.invariants.exemptions).isEmpty();
+    }
+
+    // --- sweeps
+
+    /** Node 3 backs an edit, crashes at each moment in turn, and returns where it reaches only the old voters. */
+    @ParameterizedTest
+    @EnumSource(names = {"WITH_LOG", "NAMED_ELECTIONS"})
     @Tag("slow")
-    void noShortSequenceOfEditsGivesASecondGroup(Changes changes) {
-        int depth = LONG ? 4 : 2;
-        for (List<Integer> first : List.of(List.of(1), List.of(1, 2), List.of(1, 2, 3))) {
-            IntStream.range(0, 2 * (int) Math.pow(STEPS.size(), depth))
-                    .parallel()
-                    .forEach(number -> checkSequence(changes, first, depth, number));
+    void backerThatCrashesNeverVotesOnBothSides(Kind kind) {
+        for (int moment = 0; moment < 60; moment++) {
+            EditedCluster cluster = found(kind, FIVE, moment);
+            cluster.stopAll();
+            roll(cluster, List.of(1, 2), THREE);
+            cluster.disks.get(3).writeNanos = (moment % 3 == 0 ? 700 : 3) * MILLI;
+            cluster.start(3, THREE, false);
+            cluster.run(50 * moment * MILLI);
+            cluster.partition(Set.of(1, 2));
+            cluster.disks.get(3).writeNanos = 3 * MILLI;
+            roll(cluster, List.of(3, 4, 5), FIVE);
+            new RandomOperator(cluster, moment).correctSettings(FIVE, FIVE);
+            assertThat(cluster.invariants.exemptions).isEmpty();
         }
     }
 
-    /** Sequences of the long form, each of which has found a defect. */
+    @Test
+    @Tag("slow")
+    void promisesHoldUnderRandomEditsAndFaults() {
+        long firstSeed = LONG ? Long.getLong("regente.seed", System.currentTimeMillis()) : 0;
+        int runs = LONG ? 6000 : 360;
+        System.out.println("random edits from -Dregente.seed=" + firstSeed);
+        Map<String, Integer> reached = new TreeMap<>();
+        for (int run = 0; run < runs; run++) {
+            operate(Kind.values()[run % Kind.values().length], firstSeed + run / Kind.values().length)
+                    .forEach(each -> reached.merge(each, 1, Integer::sum));
+        }
+        System.out.println("runs that reached each state, of " + runs + ": " + reached);
+        assertThat(reached.get("all ready")).isGreaterThan(runs * 9 / 10);
+        assertThat(reached)
+                .containsKeys("partition", "pause", "slow writes", "lost disk", "rollback", "second cluster", "force")
+                .containsKeys("split", "entry", "join INVITED", "join UNLESS_REMOVED", "removal", "alarm")
+                .containsKeys(
+                        "AWAITS_FOUNDERS", "AWAITS_VOTERS", "WITHDRAWS_EDIT", "OTHER_CLUSTER", "DROPPED", "REFUSED");
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a late report changes the plan of a node that is about to vote, AT_FULL_STOP, 1, 89666",
-        "a sole voter meets changed members that do not list it, BY_LEADER, 3, 48473",
-        "two sole voters grow apart although their settings are equal, BY_LEADER, 1, 23757"
+        "new nodes must not adopt the members of a dropped voter, RESTORED, 347",
+        "a node that has joined the dropped voters is dropped too, RESTORED, 371",
+        "a replacement before any vote raises no alarm, DISKLESS, 430",
+        "voters that never joined first need the previous peers, FIXED_ATTACHMENT, 72"
     })
-    void rareSequence(String story, Changes changes, int firstVoters, int number) {
-        checkSequence(changes, List.of(1, 2, 3).subList(0, firstVoters), 4, number);
+    void runThatHasFoundADefect(String story, Kind kind, long seed) {
+        assertThat(operate(kind, seed)).contains("all ready");
     }
 
+    private static Set<String> operate(Kind kind, long seed) {
+        EditedCluster cluster = new EditedCluster(kind, seed % 2 == 1, seed);
+        new RandomOperator(cluster, seed).operate();
+        return cluster.reached;
+    }
+
+    /**
+     * Every short sequence of steps on three nodes: a node stops, is cut off, or starts with any list that has it. The
+     * long form adds a sample of longer sequences.
+     */
     @ParameterizedTest
-    @CsvSource({"1729, second full stop", "2471, voter left out"})
-    void adviceHelpsAfterAVoterHasMissedAnEdit(int seed, String advice) {
-        assertThat(runRandomEdits(seed, 1)).containsKeys(advice, "all ready");
+    @EnumSource(names = {"WITH_LOG", "NAMED_ELECTIONS"})
+    @Tag("slow")
+    void promisesHoldInEveryShortSequence(Kind kind) {
+        long seed = Long.getLong("regente.seed", System.currentTimeMillis());
+        for (List<Integer> first : LONG ? List.of(ONE, List.of(1, 2), THREE) : List.of(ONE, THREE)) {
+            IntStream.range(0, countSequences(2)).forEach(number -> checkSequence(kind, first, 2, number));
+            if (LONG) {
+                System.out.println("sequences of four steps from -Dregente.seed=" + seed);
+                new Random(seed)
+                        .ints(3000, 0, countSequences(4))
+                        .forEach(number -> checkSequence(kind, first, 4, number));
+            }
+        }
     }
 
-    /** A step is a node that stops, followed by the voters with which it starts again, if it does. */
+    private static int countSequences(int depth) {
+        return 2 * (int) Math.pow(STEPS.size(), depth);
+    }
+
+    /** A step is a node that stops, followed by the peers with which it starts again, if it does. Negative means a cut. */
     private static List<List<Integer>> listSteps() {
         List<List<Integer>> steps = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
@@ -122,128 +256,43 @@ class FoundingSimulationTest {
             for (int set = 1; set < 8; set++) {
                 int bits = set;
                 List<Integer> step = new ArrayList<>(List.of(id));
-                IntStream.rangeClosed(1, 3)
-                        .filter(n -> (bits >> (n - 1)) % 2 == 1)
-                        .forEach(step::add);
+                THREE.stream().filter(n -> (bits >> (n - 1)) % 2 == 1).forEach(step::add);
                 if (step.lastIndexOf(id) > 0) {
                     steps.add(step);
                 }
             }
         }
+        THREE.forEach(id -> steps.add(List.of(-id)));
         return steps;
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a late report changes the plan of a node that is about to vote, NAMED_ELECTIONS, 1, 154358",
+        "a sole voter meets changed members that do not list it, WITH_LOG, 3, 83327",
+        "two sole voters grow apart although their settings are equal, WITH_LOG, 1, 39951"
+    })
+    void sequenceThatHasFoundADefect(String story, Kind kind, int firstVoters, int number) {
+        checkSequence(kind, THREE.subList(0, firstVoters), 4, number);
+    }
+
     /** The lowest bit of the number says whether all first voters stop; the rest chooses the steps. */
-    private static void checkSequence(Changes changes, List<Integer> first, int depth, int number) {
-        EditedCluster cluster = new EditedCluster(false, changes, changes != Changes.AT_FULL_STOP, number);
-        first.forEach(id -> cluster.start(id, first, false));
-        cluster.run(2 * SECOND);
+    private static void checkSequence(Kind kind, List<Integer> first, int depth, int number) {
+        EditedCluster cluster = found(kind, first, 2L * number);
         if (number % 2 == 1) {
-            first.forEach(cluster::stop);
+            cluster.stopAll();
         }
         for (int rest = number / 2, left = depth; left > 0; rest /= STEPS.size(), left--) {
             List<Integer> step = STEPS.get(rest % STEPS.size());
-            cluster.stop(step.get(0));
-            if (step.size() > 1) {
+            if (step.get(0) < 0) {
+                cluster.partition(Set.of(-step.get(0)));
+            } else if (step.size() == 1) {
+                cluster.stop(step.get(0));
+            } else {
                 cluster.start(step.get(0), step.subList(1, step.size()), false);
             }
             cluster.run(4 * SECOND);
         }
-        checkGroupsThatHaveMet(cluster);
-        checkFullStop(cluster, List.of(1, 2, 3), changes);
-    }
-
-    /** Two leaders remain only if neither group's voters are a part of the other's, and then both know of it. */
-    private static void checkGroupsThatHaveMet(EditedCluster cluster) {
-        cluster.run(6 * SECOND);
-        for (Node one : cluster.leaders()) {
-            for (Node other : cluster.leaders()) {
-                if (one != other && one.plan().voters().contains(other.id)) {
-                    assertThat(other.plan().voters().isPartOf(one.plan().voters()))
-                            .as("the smaller group stops\n%s", cluster)
-                            .isFalse();
-                    assertThat(List.of(one.decision.foreign(), other.decision.foreign()))
-                            .as("both groups raise the alarm\n%s", cluster)
-                            .noneMatch(Map::isEmpty);
-                }
-            }
-        }
-    }
-
-    /** After a full stop, equal settings and the commands that the nodes ask for make all nodes ready voters. */
-    private static void checkFullStop(EditedCluster cluster, List<Integer> voters, Changes changes) {
-        // Changed members override the settings, and data that has diverged needs an operator's decision.
-        boolean needsOperator = cluster.clusters() > 1
-                || voters.stream()
-                        .map(NodeId::of)
-                        .map(cluster.disks::get)
-                        .allMatch(disk -> disk == null || disk.data == 0);
-        restartAll(cluster, voters);
-        for (int round = 0; round < 2 && needsAnotherFullStop(cluster); round++) {
-            followAdvice(cluster, voters);
-        }
-        if (cluster.leaders().size() > 1) {
-            assertThat(cluster.leaders())
-                    .as("two leaders with equal settings raise the alarm\n%s", cluster)
-                    .noneMatch(each -> each.decision.foreign().isEmpty());
-        }
-        if (!cluster.hasDiverged()) {
-            assertThat(cluster.running.values())
-                    .as("a cluster that has never split raises no alarm\n%s", cluster)
-                    .allMatch(each -> each.decision.foreign().isEmpty());
-        }
-        Set<NodeId> wanted = cluster.running.keySet();
-        boolean hasChanged = cluster.running.values().stream().anyMatch(each -> each.decision.hasChangedMembers());
-        if (needsOperator
-                || (cluster.hasDiverged() && cluster.reached.contains("alarm"))
-                || cluster.reached.contains("LEFT_BEHIND")
-                || (hasChanged && cluster.leaders().isEmpty())) {
-            return;
-        }
-        for (int step = 0; step < 40 && hasChanged && changes == Changes.BY_LEADER; step++) {
-            for (Node leader : cluster.leaders()) {
-                wanted.forEach(id -> cluster.advanceChange(leader, id, true));
-                leader.plan().voters().without(leader.settings.voters()).stream()
-                        .findFirst()
-                        .ifPresent(id -> cluster.advanceChange(leader, id, false));
-            }
-            cluster.run(200 * MILLI);
-        }
-        assertThat(areReadyVoters(cluster))
-                .as("all are ready voters\n%s", cluster)
-                .isTrue();
-        assertThat(cluster.leaders()).as("one leads\n%s", cluster).hasSize(1);
-        cluster.reached.add("all ready");
-    }
-
-    /** A node that has missed an earlier edit may first have to catch up with it, or be left out. */
-    private static boolean needsAnotherFullStop(EditedCluster cluster) {
-        return !areReadyVoters(cluster) && cluster.running.values().stream().anyMatch(each -> each.hasMissedAnEdit);
-    }
-
-    /** Leaves out the voters for which the nodes wait in vain, and then repeats the full stop, as their logs say. */
-    private static void followAdvice(EditedCluster cluster, List<Integer> voters) {
-        List<Integer> without = new ArrayList<>(voters);
-        cluster.running.values().stream()
-                .filter(each -> each.plan().hold() == Plan.Hold.AWAITS_VOTERS)
-                .flatMap(each -> each.plan().concerned().stream())
-                .forEach(id -> without.remove(Integer.valueOf(id.number())));
-        if (!without.equals(voters)) {
-            cluster.reached.add("voter left out");
-            restartAll(cluster, without);
-        }
-        cluster.reached.add("second full stop");
-        restartAll(cluster, voters);
-    }
-
-    private static void restartAll(EditedCluster cluster, List<Integer> voters) {
-        IntStream.rangeClosed(1, 5).forEach(cluster::stop);
-        voters.forEach(id -> cluster.start(id, voters, false));
-        cluster.run(10 * SECOND);
-    }
-
-    private static boolean areReadyVoters(EditedCluster cluster) {
-        return cluster.running.values().stream()
-                .allMatch(each -> each.isReady() && each.plan().voters().ids().equals(cluster.running.keySet()));
+        new RandomOperator(cluster, number).correctSettings(THREE, THREE);
     }
 }

@@ -23,16 +23,36 @@ class NodeReportProperties {
             changed false
             restored true
             wanted 1,2,3
-            unfinished 3""";
+            unfinished 3
+            backed 3,4
+            given-up true
+            floor 7""";
 
     @Example
     void reportIsReadAndWrittenUnchanged() {
         NodeReport report = NodeReport.decode(TEXT + "\nof-a-later-release 1");
         assertThat(report.encode()).isEqualTo(TEXT);
         assertThat(report.voters().order()).containsExactly(NodeId.of(2), NodeId.of(1));
-        assertThat(report.unfinished()).isEqualTo(Set.of(NodeId.of(3)));
+        assertThat(report.edit().agreed()).isEqualTo(Set.of(NodeId.of(3)));
         assertThat(report.lineage().descendsFrom(report.ranAs())).isTrue();
         assertThat(Lineage.foundedBy(report.voters()).id()).isEqualTo("d170296b39fa8ce8");
+    }
+
+    @Example
+    void reportOfRelease07BacksNothing() {
+        NodeReport report = NodeReport.decode(TEXT.substring(0, TEXT.indexOf("\nbacked")));
+        assertThat(report.edit()).isEqualTo(new NodeReport.Edit(Set.of(), Set.of(NodeId.of(3)), false));
+        assertThat(report.termFloor()).isZero();
+    }
+
+    @Example
+    void release07CanReadEachStageAndStanding() {
+        assertThat(NodeReport.Stage.values())
+                .extracting(Enum::name)
+                .containsExactly("NEW", "EDITED", "RUNNING", "STOPPED", "EARLIER_RELEASE");
+        assertThat(FoundingRecord.Standing.values())
+                .extracting(Enum::name)
+                .containsExactly("NEW", "SAW_CLUSTER", "AWAITS_VOTE", "MEMBER");
     }
 
     @Property(tries = 1000)

@@ -15,6 +15,7 @@ import dev.regente.election.founding.Decision;
 import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.founding.FoundingKernel;
 import dev.regente.election.founding.FoundingSettings;
+import dev.regente.election.founding.Lineage;
 import dev.regente.election.founding.NodeReport;
 import dev.regente.election.founding.Plan;
 import dev.regente.election.founding.Voters;
@@ -402,7 +403,9 @@ class NodePartsIT {
                     false,
                     FoundingSettings.Disk.ORDINARY,
                     false,
-                    3_600 * ToyNode.SECOND));
+                    false,
+                    3_600 * ToyNode.SECOND,
+                    0));
             Map<String, Store> stores = Map.of(FoundingKernel.STORE, new MemoryStore());
             node.beforeStart = loop -> host =
                     loop.enableFounding(new KernelSetup<>("founding", kernel, null, stores, this, null, null), this);
@@ -425,7 +428,7 @@ class NodePartsIT {
 
         @Override
         public FoundingAsk.Progress readProgress() {
-            return new FoundingAsk.Progress(seen.contains("elected") ? N2 : null, false, Voters.UNKNOWN);
+            return new FoundingAsk.Progress(seen.contains("elected") ? N2 : null, false, Voters.UNKNOWN, 0);
         }
 
         @Override
@@ -470,7 +473,7 @@ class NodePartsIT {
         Founder first = new Founder(n1);
         connect();
         first.awaitSeen(FoundingHost.NO_REPORT);
-        n1.run(() -> List.of("a", "b").forEach(lineage -> first.host.setLineage(lineage, false)));
+        n1.run(() -> List.of(0xaL, 0xbL).forEach(step -> first.host.setLineage(new Lineage(List.of(step)), false)));
         n1.awaitEvent("down n2");
         n1.run(() -> first.host.changeVoters(Roster.of(1), "1", Map.of()));
         assertThat(n1.read(n1.host::describeLinks)).isEmpty();
@@ -530,7 +533,7 @@ class NodePartsIT {
     @Test
     void greetingSaysThatTheNodeIsUndecided() throws Exception {
         Founder first = new Founder(n1);
-        n1.start().run(() -> first.host.setLineage("a", true));
+        n1.start().run(() -> first.host.setLineage(new Lineage(List.of(0xaL)), true));
         try (WirePeer peer = new WirePeer(n1)) {
             assertThat(peer.greeting.channels()).contains("regente-lineage=a", "regente-undecided");
         }

@@ -50,14 +50,15 @@ class NodeStorageTest {
             assertThat(storage.hasStore("votes")).isFalse();
             storage.openTable("votes");
             assertThat(storage.hasStore("votes")).isTrue();
-            assertThat(storage.hasRows()).isFalse();
+            assertThat(storage.listRows()).isEmpty();
             storage.openRow("orders").append(List.of(Value.of(7)));
-            assertThat(storage.hasRows()).isTrue();
+            assertThat(storage.listRows()).isNotEmpty();
             assertThat(storage.identity()).isPositive();
         }
         try (NodeStorage storage = NodeStorage.inMemory(-5)) {
             assertThat(storage.identity()).isEqualTo(-5);
-            assertThat(storage.hasStore("votes") || storage.hasRows()).isFalse();
+            assertThat(storage.hasStore("votes")).isFalse();
+            assertThat(storage.listRows()).isEmpty();
             assertThat(storage.openJournal("log", value -> false).copyId()).isZero();
         }
     }

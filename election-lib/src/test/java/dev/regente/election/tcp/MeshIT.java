@@ -405,7 +405,7 @@ class MeshIT extends MeshFixture {
         acceptRequest("list");
         run(() -> mesh.ask(N4, closed, "list", events::add, failure -> events.add(failure.toString())));
         await(() -> !events.isEmpty());
-        assertThat(events).containsExactly(new Mesh.Unanswered("connection refused", false).toString());
+        assertThat(events).containsExactly(new Mesh.Unanswered("connection refused", false, false).toString());
     }
 
     @Test
@@ -449,9 +449,9 @@ class MeshIT extends MeshFixture {
     void connectionsEndWhenTheLineageChangesButNotWhenItBecomesKnown() throws Exception {
         start();
         ScriptedPeer peer = connect(KNOWN_DISK, 1);
-        run(() -> List.of("", "a", "a").forEach(mesh::setLineage));
+        run(() -> List.of("", "a", "a").forEach(lineage -> mesh.setLineage(lineage, false)));
         assertThat(peer.catchUp()).isEmpty();
-        run(() -> mesh.setLineage("b"));
+        run(() -> mesh.setLineage("b", false));
         assertThat(peer.next()).isEqualTo(CLOSED);
         assertThat(call().send(CONTROL, greeting(N3, KNOWN_DISK, 1, Map.of(), "regente-lineage=a"))
                         .next())

@@ -3,7 +3,9 @@ package dev.regente.sales.server;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.members.StoppedNode;
 import dev.regente.sales.log.ReplicatedLog;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +83,39 @@ class EditedPeersIT {
             awaitVoters(cluster, 3);
             cluster.stop(3);
             sell(cluster, 1);
+            awaitAllSales(cluster);
+        }
+    }
+
+    @Test
+    void shopGrowsAndShrinksWithRetainedDirectories() throws Exception {
+        try (TestCluster cluster = createCluster(5, "--join", "--founds-only-with-all")) {
+            for (int size : List.of(1, 3, 5, 3)) {
+                // The new servers come up first.
+                for (int id = size; id >= 1; id--) {
+                    cluster.start(id, firstPeers(cluster, size));
+                }
+                awaitVoters(cluster, size);
+                sell(cluster, 2);
+                awaitAllSales(cluster);
+                cluster.nodes.keySet().forEach(cluster::stop);
+            }
+            try (StoppedNode node = new StoppedNode(directory.resolve("n1"))) {
+                node.forceAlone(node.listMembers().get(0));
+            }
+            startFirst(cluster, 1);
+            sell(cluster, 2);
+            for (int id : List.of(2, 3)) {
+                cluster.start(id, firstPeers(cluster, 3));
+                await("the old directory is refused", () -> askReadiness(cluster, id)
+                        .contains("has dropped it"));
+                cluster.stop(id);
+                Files.move(directory.resolve("n" + id), directory.resolve("dropped" + id));
+                cluster.start(id, firstPeers(cluster, 3));
+            }
+            awaitVoters(cluster, 3);
+            cluster.stop(1);
+            sell(cluster, 2);
             awaitAllSales(cluster);
         }
     }

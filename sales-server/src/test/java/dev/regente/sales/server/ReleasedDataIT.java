@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.election.members.StoppedNode;
 import dev.regente.kit.FreePorts;
+import dev.regente.sales.database.DatabaseCopier;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
@@ -150,6 +152,23 @@ class ReleasedDataIT {
         try (SalesNode node = start("moved", 2, "1=127.0.0.1:27101,2=127.0.0.1:27102/observer")) {
             assertAnswers("log.json", logIn(LUCAS, "demo"));
             assertThat(node.whenFailed()).isNotDone();
+        }
+    }
+
+    /** The node has recorded 20 sales beside the 9 samples, and has stopped for good when it met a larger cluster. */
+    @Test
+    void stoppedNodeServesItsSalesOnceItIsForced() throws Exception {
+        unpack("0.7");
+        assertThat(DatabaseCopier.countSales(dir.resolve("stopped/sales.db")))
+                .as("the last sale is only in the log")
+                .isEqualTo(28);
+        try (StoppedNode stopped = new StoppedNode(dir.resolve("stopped"))) {
+            stopped.forceAlone(stopped.listMembers().get(0));
+        }
+        try (SalesNode node = start("stopped")) {
+            assertThat(logIn(LUCAS, "demo")).isNotEmpty();
+            assertThat(node.database().<Long>read(view -> view.queryLastSequenceNumber()))
+                    .isEqualTo(29);
         }
     }
 

@@ -1,0 +1,123 @@
+package dev.regente.election.members;
+
+import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.founding.FoundingKernel;
+import dev.regente.election.founding.FoundingRecord;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.storage.DataDirectory;
+import dev.regente.election.storage.NodeStorage;
+import dev.regente.election.storage.StorageException;
+import dev.regente.election.storage.Store;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The data directory of a stopped node, opened to make that node the only voter (rule F5 in {@code
+ * docs/internals/protocol/founding.md}). The node cannot start until this is closed. All methods block.
+ */
+public final class StoppedNode implements AutoCloseable {
+    private final DataDirectory.Owner owner;
+    private final NodeStorage storage;
+    private final Map<Store, TermRecord> elections = new LinkedHashMap<>();
+    private Optional<Store> voters = Optional.empty();
+    private FoundingRecord record = FoundingRecord.NEW;
+
+    /** Opens the directory, or throws if it is no node's data directory, is damaged, or is in use. */
+    public StoppedNode(Path data) throws StorageException {
+        owner = DataDirectory.readOwner(data);
+        storage = NodeStorage.open(Optional.of(data), owner.cluster(), owner.node());
+        try {
+            readStores();
+        } catch (StorageException | RuntimeException e) {
+            storage.close();
+            throw e;
+        }
+    }
+
+    private void readStores() throws StorageException {
+        List<Store> stores = new ArrayList<>();
+        if (storage.hasStore(TermRecord.SINGLE_ELECTION_FILE)) {
+            stores.add(storage.openRecordStore(TermRecord.SINGLE_ELECTION_FILE));
+        }
+        if (storage.hasStore(TermRecord.NAMED_ELECTIONS_FILE)) {
+            storage.openTable(TermRecord.NAMED_ELECTIONS_FILE);
+            stores.addAll(storage.listRows());
+        }
+        stores.forEach(
+                store -> store.takeRestored().forEach(value -> elections.put(store, TermRecord.fromValue(value))));
+        // The absence of this store marks a directory of release 0.6, so only a change may create it.
+        if (storage.hasStore(FoundingKernel.STORE)) {
+            voters = Optional.of(openVoters());
+            voters.get().takeRestored().forEach(value -> record = FoundingRecord.fromValue(value));
+        }
+    }
+
+    private Store openVoters() throws StorageException {
+        return storage.openJournal(FoundingKernel.STORE, value -> false);
+    }
+
+    public String cluster() {
+        return owner.cluster();
+    }
+
+    public NodeId id() {
+        return owner.node();
+    }
+
+    public boolean hasTakenPart() {
+        return record.isFormerMember() || findVotedTerm() > 0;
+    }
+
+    /** Returns the highest term in which any election of this node has voted. */
+    public long findVotedTerm() {
+        return elections.values().stream()
+                .mapToLong(TermRecord::promisedTerm)
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the members that this node last knew; empty if its release did not store them. */
+    public List<Member> listMembers() {
+        return elections.values().stream()
+                .map(TermRecord::configuration)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(changed -> changed.members())
+                .orElse(record.voters().members());
+    }
+
+    /**
+     * Makes this node the only voter, and returns the term above which it leads. The voters are written first: from
+     * then on the dropped ones cannot connect, so an interrupted call does no harm, and can be repeated.
+     */
+    public long forceAlone(Member self) throws StorageException {
+        long floor = Math.max(findVotedTerm(), record.termFloor()) + TermRecord.Disk.LEAP;
+        List<NodeId> members = listMembers().stream().map(Member::id).toList();
+        List<Long> droppedDisks = elections.values().stream()
+                .flatMap(each -> each.listPeerDisks(id -> members.isEmpty() || members.contains(id)).stream())
+                .distinct()
+                .toList();
+        Store store = voters.isPresent() ? voters.get() : openVoters();
+        store.append(List.of(record.forceAlone(self, droppedDisks, floor).toValue()));
+
+        Map<Store, List<Value>> byFile = new LinkedHashMap<>();
+        elections.forEach((each, votes) -> byFile.computeIfAbsent(each.fileStore(), any -> new ArrayList<>())
+                .add(each.toFileEntry(votes.forceAlone(floor, each.copyId()).toValue())));
+        for (var file : byFile.entrySet()) {
+            file.getKey().append(file.getValue());
+        }
+        return floor;
+    }
+
+    @Override
+    public void close() {
+        storage.close();
+    }
+}

@@ -1,0 +1,232 @@
+package dev.regente.election.founding;
+
+import static dev.regente.election.founding.EditedCluster.MILLI;
+import static dev.regente.election.founding.EditedCluster.SECOND;
+
+import dev.regente.election.founding.EditedCluster.Disk;
+import dev.regente.election.founding.EditedCluster.Kind;
+import dev.regente.election.founding.Plan.Hold;
+import dev.regente.election.kernel.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The promises to the user of an {@link EditedCluster}, across all lineages: one leader at a time, growing tokens, and
+ * no acknowledged entry missing. They hold until an {@link Exemption} occurs; {@code guarantees.md} lists the same ones.
+ */
+final class FoundingInvariants {
+    /** The known ways to break the promises. */
+    enum Exemption {
+        /** New nodes have founded a second cluster, because no member that they list has answered. */
+        FOUNDED_APART,
+        /** Voters that force-alone has dropped have elected a leader before they reached the forced node. */
+        DROPPED_VOTERS_LED
+    }
+
+    /** An entry of the application's log, with all before it. Entries are compared by identity. */
+    static final class Entry {
+        final long token;
+        final Entry previous;
+        final Entry first;
+        final int index;
+
+        Entry(long token, Entry previous) {
+            this.token = token;
+            this.previous = previous;
+            this.first = previous == null ? this : previous.first;
+            this.index = previous == null ? 1 : previous.index + 1;
+        }
+    }
+
+    private static final Comparator<Entry> NEWEST = Comparator.nullsFirst(
+            Comparator.<Entry>comparingLong(entry -> entry.token).thenComparingInt(entry -> entry.index));
+
+    final Set<Exemption> exemptions = EnumSet.noneOf(Exemption.class);
+
+    private final EditedCluster cluster;
+    /** The disks that have voted or known a leader, with their lineages. */
+    private final Map<Disk, Lineage> members = new HashMap<>();
+
+    private final Map<Lineage, Long> lastTokens = new HashMap<>();
+    private final Map<Long, Entry> firstEntries = new HashMap<>();
+    private final Set<Disk> dropped = new HashSet<>();
+    private Lineage forced = Lineage.UNKNOWN;
+    private long lastToken;
+    private Entry lastAcknowledged;
+
+    FoundingInvariants(EditedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    private void check(boolean holds, String promise) {
+        cluster.check(holds || !exemptions.isEmpty(), promise);
+    }
+
+    private void exempt(Exemption exemption) {
+        if (exemptions.add(exemption)) {
+            cluster.note("exempt: " + exemption);
+            cluster.reached.add("exempt " + exemption);
+        }
+    }
+
+    /** The operator has accepted the loss of all that this disk lacks. */
+    void onForced(Disk disk, Lineage lineage) {
+        lastAcknowledged = disk.last;
+        forced = lineage;
+    }
+
+    void onDecision(EditedNode node) {
+        if (!node.isUnderTest()) {
+            return;
+        }
+        noteMember(node);
+        Hold hold = node.plan().hold();
+        cluster.check(
+                hold != Hold.FOUNDED_APART && (hold != Hold.DROPPED || !forced.isUnknown()),
+                "only the command stops a node for good");
+        check(hold != Hold.OTHER_CLUSTER || !forced.isUnknown(), "nothing holds a cluster that has never split");
+        if (hold == Hold.DROPPED && node.disk.writeNanos < 10 * MILLI) {
+            cluster.after(SECOND, () -> {
+                if (cluster.running.get(node.machine) == node) {
+                    dropped.add(node.disk);
+                }
+            });
+        }
+        cluster.check(
+                hold == Hold.DROPPED
+                        || !dropped.contains(node.disk)
+                        || node.plan().lineage().equals(forced),
+                "a dropped voter stays stopped");
+        if (!node.decision.foreign().isEmpty()) {
+            cluster.reached.add("alarm");
+            check(
+                    !forced.isUnknown() || cluster.disks.containsKey(11),
+                    "a cluster that has never split raises no alarm");
+        }
+    }
+
+    /** Notices the first vote of a new disk, and checks whether it was right to found a cluster with it. */
+    private void noteMember(EditedNode node) {
+        boolean isMember = node.election.termRecord().promisedTerm() > 0 || node.election.leader() != null;
+        if (!isMember) {
+            return;
+        }
+        node.memberSince = Math.min(node.memberSince, cluster.now);
+        Lineage lineage = node.plan().lineage();
+        boolean isKnown = members.isEmpty()
+                || members.containsKey(node.disk)
+                || cluster.disks.values().stream()
+                        .map(members::get)
+                        .anyMatch(other -> other != null
+                                && (!other.differsFrom(lineage)
+                                        || other.descendsFrom(lineage)
+                                        || lineage.descendsFrom(other)));
+        if (!isKnown || (lineage.steps().size() == 1 && !members.containsKey(node.disk) && isAmongNewNodes(node))) {
+            checkFounding(node);
+        }
+        members.put(node.disk, lineage);
+    }
+
+    private boolean isAmongNewNodes(EditedNode node) {
+        List<NodeId> fresh = node.plan().voters().order().stream()
+                .filter(id -> !members.containsKey(cluster.disks.get(id.number())))
+                .toList();
+        return !members.isEmpty()
+                && node.plan().basis() == Plan.Basis.OWN
+                && !node.decision.hasChangedMembers()
+                && node.plan().voters().hasMajorityAmong(fresh)
+                && lastToken > 0;
+    }
+
+    private void checkFounding(EditedNode founder) {
+        if (exemptions.isEmpty() && cluster.kind != Kind.DISKLESS) {
+            for (NodeId listed : founder.settings.voters().ids()) {
+                EditedNode other = cluster.running.get(listed.number());
+                boolean isMember = members.containsKey(cluster.disks.get(listed.number()));
+                boolean couldAnswer =
+                        other != null && Math.max(other.memberSince, cluster.calmSince) < cluster.now - 3 * SECOND;
+                cluster.check(
+                        !isMember || !(couldAnswer || cluster.foundsOnlyWithAll),
+                        "nothing is founded beside a listed member");
+            }
+        }
+        exempt(Exemption.FOUNDED_APART);
+    }
+
+    void onElected(EditedNode leader) {
+        long token = leader.election.token();
+        cluster.note(leader.machine + " leads with token " + token);
+        if (!leader.isUnderTest()) {
+            return;
+        }
+        cluster.nodes().forEach(this::noteMember);
+        Lineage lineage = leader.plan().lineage();
+        if (!forced.isUnknown() && !lineage.equals(forced) && !lineage.descendsFrom(forced)) {
+            exempt(Exemption.DROPPED_VOTERS_LED);
+        }
+        check(cluster.leaders().size() <= 1, "there is one leader");
+        // Nodes without disks forget their terms.
+        if (cluster.kind != Kind.DISKLESS) {
+            check(token > lastToken, "tokens grow");
+            Long before = lastTokens.put(lineage, token);
+            cluster.check(
+                    before == null || before < token || !cluster.wiped.isEmpty() || lineage.isUnknown(),
+                    "the tokens of one lineage always grow");
+        }
+        lastToken = token;
+    }
+
+    /**
+     * Lets a leader append to the newest log of a majority, and returns whether it could. A log that does not follow
+     * changes of members is promised only that it never mixes with another.
+     */
+    boolean commitEntry(EditedNode leader) {
+        if (!leader.isUnderTest()) {
+            return leader.leads();
+        }
+        noteMember(leader);
+        if (!leader.leads() || leader.isPaused() || !cluster.kind.hasLog) {
+            return leader.leads() && !leader.isPaused();
+        }
+        List<EditedNode> holders = new ArrayList<>(leader.links.values());
+        holders.removeIf(each -> each.isPaused() || !leader.id.equals(each.election.leader()) || !each.hasStoredAll());
+        holders.add(leader);
+        Voters voters = new Voters(leader.listMembers());
+        // A replaced disk counts only once it has the log, or has heard from all.
+        boolean hasAll = holders.stream().map(each -> each.id).toList().containsAll(voters.ids());
+        List<NodeId> voting = holders.stream()
+                .filter(each ->
+                        each.isReady() && (hasAll || each.disk.last != null || !cluster.wiped.contains(each.machine)))
+                .map(each -> each.id)
+                .toList();
+        if (!voters.hasMajorityAmong(voting)) {
+            return false;
+        }
+        Entry newest =
+                Collections.max(holders.stream().map(each -> each.disk.last).toList(), NEWEST);
+        if (cluster.kind == Kind.FIXED_ATTACHMENT) {
+            newest =
+                    firstEntries.computeIfAbsent(leader.plan().lineage().steps().get(0), any -> new Entry(0, null));
+        } else {
+            check(newest == lastAcknowledged, "no acknowledged entry is missing");
+        }
+        lastAcknowledged = new Entry(leader.election.token(), newest);
+        for (EditedNode each : holders) {
+            boolean mayRepeatLineage =
+                    !exemptions.isEmpty() && (!cluster.wiped.isEmpty() || cluster.kind == Kind.RESTORED);
+            cluster.check(
+                    each.disk.last == null || each.disk.last.first == lastAcknowledged.first || mayRepeatLineage,
+                    "the logs of two clusters never mix");
+            each.disk.last = lastAcknowledged;
+        }
+        cluster.reached.add("entry");
+        return true;
+    }
+}

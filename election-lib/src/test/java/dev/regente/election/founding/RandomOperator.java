@@ -1,0 +1,256 @@
+package dev.regente.election.founding;
+
+import static dev.regente.election.founding.EditedCluster.MILLI;
+import static dev.regente.election.founding.EditedCluster.SECOND;
+
+import dev.regente.election.confirmation.NonVoting;
+import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.founding.EditedCluster.Disk;
+import dev.regente.election.founding.EditedCluster.Kind;
+import dev.regente.election.founding.FoundingInvariants.Exemption;
+import dev.regente.election.founding.FoundingSettings.Changes;
+import dev.regente.election.founding.Plan.Hold;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.ElectionAsk;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+
+/** Edits the settings of an {@link EditedCluster} amid faults, and then corrects them as the nodes' logs advise. */
+final class RandomOperator {
+    private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
+    private static final List<Integer> SECOND_CLUSTER = List.of(11, 12, 13, 14, 15, 16);
+
+    private final EditedCluster cluster;
+    private final Random random;
+    private final boolean beginsWithSplit;
+
+    RandomOperator(EditedCluster cluster, long seed) {
+        this.cluster = cluster;
+        this.random = new Random(seed * 0x9E3779B97F4A7C15L);
+        this.beginsWithSplit = seed / 2 % 4 == 2;
+    }
+
+    /** Makes one whole run. */
+    void operate() {
+        cluster.foundsOnlyWithAll = random.nextBoolean();
+        List<Integer> list = ALL.subList(0, List.of(1, 2, 3, 3, 5, 5).get(random.nextInt(6)));
+        restartAll(list);
+        if (random.nextInt(10) == 0) {
+            startSecondCluster();
+        }
+        if (beginsWithSplit) {
+            split(list);
+        }
+        List<Integer> previous = list;
+        for (int round = random.nextInt(3); round >= 0; round--) {
+            boolean rollsBack = random.nextInt(3) == 0 && !previous.equals(list);
+            List<Integer> next = rollsBack ? previous : drawList();
+            cluster.reached.add(rollsBack ? "rollback" : "edit");
+            previous = list;
+            list = next;
+            deploy(previous, list);
+        }
+        correctSettings(random.nextInt(3) == 0 ? list : ALL, ALL);
+    }
+
+    /** Some voters list only each other, and are cut off from the rest. Chance alone would seldom draw that. */
+    private void split(List<Integer> voters) {
+        cluster.reached.add("split");
+        List<Integer> side = voters.subList(random.nextInt(voters.size()), voters.size());
+        cluster.partition(Set.copyOf(side));
+        side.forEach(cluster::stop);
+        side.forEach(machine -> cluster.start(machine, side, false));
+        cluster.run(random.nextInt(2000, 5000) * MILLI);
+    }
+
+    /** One node of a larger cluster gets the addresses of the cluster under test. */
+    private void startSecondCluster() {
+        cluster.reached.add("second cluster");
+        SECOND_CLUSTER.forEach(machine -> cluster.start(machine, SECOND_CLUSTER, false));
+        cluster.run(2 * SECOND);
+        if (cluster.kind != Kind.DISKLESS) {
+            cluster.start(16, List.of(1, 2, 13, 14, 15, 16), false);
+        }
+    }
+
+    private List<Integer> drawList() {
+        List<Integer> machines = new ArrayList<>(ALL);
+        if (random.nextInt(3) == 0) {
+            Collections.shuffle(machines, random);
+        }
+        return List.copyOf(machines.subList(0, 1 + random.nextInt(5)));
+    }
+
+    /** Brings a list to its machines in any order. The deployment may miss some, and leave others running. */
+    private void deploy(List<Integer> previous, List<Integer> list) {
+        boolean isFullStop = random.nextBoolean();
+        if (isFullStop) {
+            cluster.stopAll();
+        }
+        if (isFullStop && random.nextInt(8) == 0 && !cluster.reached.contains("force") && canBeForced(list.get(0))) {
+            cluster.forceAlone(list.get(0));
+        }
+        boolean joins = cluster.kind.changes == Changes.BY_LEADER && random.nextInt(3) == 0;
+        List<Integer> order = new ArrayList<>(ALL);
+        Collections.shuffle(order, random);
+        for (int machine : order) {
+            if (list.contains(machine) && random.nextInt(8) > 0) {
+                cluster.start(machine, list, joins);
+            } else if (random.nextBoolean()) {
+                cluster.stop(machine);
+            } else if (previous.contains(machine) && random.nextBoolean()) {
+                cluster.start(machine, previous, false);
+            }
+            cluster.run(random.nextInt(random.nextBoolean() ? 700 : 3500) * MILLI);
+            injectFault();
+        }
+    }
+
+    private boolean canBeForced(int machine) {
+        Disk disk = cluster.disks.get(machine);
+        Value votes = disk == null || cluster.kind == Kind.DISKLESS ? null : disk.stores.get(TermRecord.STORE);
+        return votes != null && TermRecord.fromValue(votes).promisedTerm() > 0;
+    }
+
+    private void injectFault() {
+        int machine = ALL.get(random.nextInt(5));
+        int fault = random.nextInt(20);
+        if (fault < 4) {
+            cluster.reached.add("partition");
+            cluster.partition(Set.copyOf(
+                    ALL.stream().filter(any -> random.nextInt(3) == 0).toList()));
+        } else if (fault < 7) {
+            cluster.partition(Set.of());
+        } else if (fault < 9) {
+            cluster.pause(machine, random.nextInt(6000) * MILLI);
+        } else if (fault < 11 && cluster.disks.containsKey(machine)) {
+            cluster.reached.add("slow writes");
+            cluster.note("slow writes on " + machine);
+            cluster.disks.get(machine).writeNanos = random.nextInt(10, random.nextBoolean() ? 200 : 900) * MILLI;
+        } else if (fault == 11 && canSpareDisk()) {
+            cluster.reached.add("lost disk");
+            cluster.wipe(machine);
+        }
+    }
+
+    /** The loss of a majority of the disks is another exception, which the election's own tests cover. */
+    private boolean canSpareDisk() {
+        return cluster.wiped.isEmpty()
+                && !cluster.reached.contains("force")
+                && cluster.leaders().stream()
+                        .anyMatch(leader -> leader.plan().voters().members().size() >= 3
+                                && cluster.areReadyVoters(leader.plan().voters().order().stream()
+                                        .map(NodeId::number)
+                                        .toList()));
+    }
+
+    /** Ends all faults, and checks that equal settings and the advice of the logs make these machines ready voters. */
+    void correctSettings(List<Integer> list, List<Integer> all) {
+        cluster.partition(Set.of());
+        cluster.disks.values().forEach(disk -> disk.writeNanos = 3 * MILLI);
+        restartAll(all);
+        if (cluster.invariants.exemptions.contains(Exemption.FOUNDED_APART) && cluster.kind != Kind.DISKLESS) {
+            // Only the operator can say which side has the data.
+            cluster.run(3 * SECOND);
+            cluster.check(
+                    cluster.leaders().size() < 2
+                            || cluster.kind == Kind.RESTORED
+                            || cluster.leaders().stream()
+                                    .noneMatch(each -> each.decision.foreign().isEmpty()),
+                    "two leaders with equal settings raise the alarm");
+            return;
+        }
+        followAdvice(all, false);
+        if (!list.equals(all)) {
+            restartAll(list);
+            followAdvice(list, 2 * list.size() <= all.size());
+        }
+        cluster.reached.add("all ready");
+    }
+
+    private void followAdvice(List<Integer> list, boolean isMinority) {
+        for (int round = 0; round < 4 && !cluster.areReadyVoters(list); round++) {
+            if (isMinority && round == 0) {
+                cluster.check(cluster.leaders().isEmpty(), "a minority does not go on by itself");
+                cluster.check(
+                        cluster.nodes().stream()
+                                .noneMatch(each -> each.decision.edit().silent().isEmpty()),
+                        "a minority prints the command");
+                cluster.stopAll();
+                cluster.forceAlone(list.get(0));
+            } else if (changeMembers(list)) {
+                break;
+            }
+            cluster.nodes().forEach(this::followAdviceOnDisk);
+            cluster.nodes().stream()
+                    .filter(each -> each.plan().hold() == Hold.NEEDS_OWN_VOTERS && !isMinority)
+                    .findFirst()
+                    .ifPresent(held -> {
+                        cluster.reached.add("advice: previous peers");
+                        restartAll(held.plan().voters().order().stream()
+                                .map(NodeId::number)
+                                .toList());
+                        cluster.nodes().forEach(this::followAdviceOnDisk);
+                    });
+            cluster.reached.add("advice: another full stop");
+            restartAll(list);
+        }
+        cluster.check(cluster.areReadyVoters(list), "correcting the settings heals");
+        cluster.check(cluster.leaders().size() == 1, "one node leads in the end");
+        cluster.check(
+                cluster.reached.contains("second cluster")
+                        || cluster.nodes().stream()
+                                .allMatch(each -> each.decision.foreign().isEmpty()),
+                "no alarm is left");
+    }
+
+    private void followAdviceOnDisk(EditedNode node) {
+        Hold hold = node.plan().hold();
+        NonVoting obstacle = node.election.findObstacle();
+        if (hold == Hold.DROPPED
+                || (hold == Hold.LEFT_BEHIND
+                        && (cluster.kind == Kind.FIXED_ATTACHMENT || cluster.reached.contains("force")))) {
+            cluster.reached.add("advice: rejoin empty");
+            cluster.wipe(node.machine);
+        } else if (obstacle != null
+                && obstacle.cause() == NonVoting.Cause.UNKNOWN
+                && cluster.wiped.contains(node.machine)) {
+            cluster.reached.add("advice: replace");
+            cluster.note("replace " + node.machine);
+            node.ask(new ElectionAsk.Replace(false));
+            cluster.run(SECOND);
+        }
+    }
+
+    /** Runs the commands for a list that lags behind the members, and returns whether all are ready then. */
+    private boolean changeMembers(List<Integer> list) {
+        for (int step = 0;
+                step < 40 && cluster.kind.changes == Changes.BY_LEADER && !cluster.areReadyVoters(list);
+                step++) {
+            for (EditedNode leader : cluster.leaders()) {
+                cluster.reached.add("advice: add or remove");
+                Voters voters = leader.plan().voters();
+                list.stream()
+                        .filter(machine -> cluster.running.get(machine).plan().hold() == Hold.NONE)
+                        .forEach(machine -> cluster.advanceChange(leader.machine, voters, machine, true));
+                voters.without(leader.settings.voters())
+                        .forEach(id -> cluster.advanceChange(leader.machine, voters, id.number(), false));
+            }
+            cluster.run(200 * MILLI);
+        }
+        return cluster.areReadyVoters(list);
+    }
+
+    void restartAll(List<Integer> list) {
+        cluster.stopAll();
+        list.forEach(machine -> cluster.start(machine, list, false));
+        for (int second = 0; second < 10 && !cluster.areReadyVoters(list); second++) {
+            cluster.run(SECOND);
+        }
+        cluster.run(SECOND);
+    }
+}
