@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sim.trace.CausalClocks;
 import dev.regente.sim.trace.RunTraceWriter;
+import dev.regente.sim.view.TracedConnections.End;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +16,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,6 +30,10 @@ import java.util.regex.Pattern;
  * <p>Messages between real nodes carry no id, so each received message is matched with a sent one by its text. That
  * works because connections preserve order: the messages that one node received from another are a subsequence of those
  * that were sent. A sent message without a match is labelled "unmatched".
+ *
+ * <p>The traces of {@code lab node} need more than that: a student's messages often have no content, Java and Python
+ * print them differently, and a node without heartbeats is silent while it runs. There, a message is matched by its type
+ * and its {@linkplain TracedConnections connection}, and a process has ended when a peer sees its connection close.
  *
  * <p>The clocks of different machines disagree. If a process appears to have received a message before it was sent, the
  * receiver's clock is moved forward, and the header line records the largest such correction. If a node was restarted,
@@ -44,6 +51,7 @@ public final class TraceMerger {
     private final List<NodeProcess> processes = new ArrayList<>();
     private final Set<Integer> nodes = new LinkedHashSet<>();
     private final ObjectNode head;
+    private final TracedConnections<NodeProcess> connections = new TracedConnections<>();
 
     /** The events of one process of a node, from its start to its end. */
     private static final class NodeProcess {
@@ -70,6 +78,10 @@ public final class TraceMerger {
             return baseNanos + events.get(event).path("at").asLong() + shiftNanos;
         }
 
+        boolean isLabNode() {
+            return events.get(0).path("part").asText().equals("lab");
+        }
+
         boolean isFullyMerged() {
             return next == events.size();
         }
@@ -79,15 +91,15 @@ public final class TraceMerger {
     private static final class SentMessage {
         final NodeProcess process;
         final int event;
-        final String text;
+        final JsonNode content;
         long id;
         boolean isMerged;
         boolean arrived;
 
-        SentMessage(NodeProcess process, int event, String text) {
+        SentMessage(NodeProcess process, int event, JsonNode content) {
             this.process = process;
             this.event = event;
-            this.text = text;
+            this.content = content;
         }
     }
 
@@ -111,6 +123,7 @@ public final class TraceMerger {
             orderProcesses(node);
         }
         processes.forEach(TraceMerger::sortAndDeduplicateEvents);
+        processes.forEach(process -> connections.add(process, process.node, process.events));
     }
 
     /** Returns the process that wrote a trace, and adds the events of the trace to it. */
@@ -190,8 +203,7 @@ public final class TraceMerger {
         for (NodeProcess process : processes) {
             for (int i = 0; i < process.events.size(); i++) {
                 for (JsonNode sent : process.events.get(i).path("sent")) {
-                    SentMessage sending =
-                            new SentMessage(process, i, sent.path("text").asText());
+                    SentMessage sending = new SentMessage(process, i, sent);
                     process.sent.computeIfAbsent(i, event -> new ArrayList<>()).add(sending);
                     links.computeIfAbsent(process.node + ">" + sent.path("to").asInt(), link -> new ArrayList<>())
                             .add(sending);
@@ -210,7 +222,7 @@ public final class TraceMerger {
                 int from = reached.getOrDefault(link, 0);
                 int end = Math.min(sendings.size(), from + WINDOW);
                 for (int k = from; k < end; k++) {
-                    if (sendings.get(k).text.equals(message.path("text").asText())) {
+                    if (canMatch(sendings.get(k), process, i)) {
                         sendings.get(k).arrived = true;
                         process.received.put(i, sendings.get(k));
                         reached.put(link, k + 1);
@@ -219,6 +231,20 @@ public final class TraceMerger {
                 }
             }
         }
+    }
+
+    private boolean canMatch(SentMessage sent, NodeProcess receiver, int event) {
+        JsonNode received = receiver.events.get(event).path("message");
+        int from = sent.process.node;
+        int to = receiver.node;
+        Optional<End<NodeProcess>> arrivedOver =
+                receiver.isLabNode() ? connections.findPeerEnd(receiver, event, to, from) : Optional.empty();
+        if (arrivedOver.isEmpty()) {
+            return sent.content.path("text").equals(received.path("text"));
+        }
+        Optional<End<NodeProcess>> sentOver = connections.findOwnEnd(sent.process, sent.event, from, to);
+        return sent.content.path("type").equals(received.path("type"))
+                && (connections.arePaired(from, to) ? sentOver.equals(arrivedOver) : sentOver.isPresent());
     }
 
     /**
@@ -268,16 +294,35 @@ public final class TraceMerger {
                 .orElse(0);
         for (NodeProcess process : processes) {
             int last = process.events.size() - 1;
-            boolean followed = processes.stream().anyMatch(other -> other.previous == process);
-            if (followed || process.computeCorrectedTime(last) < end - SILENT_NANOS) {
+            long lastNanos = process.computeCorrectedTime(last);
+            long restartNanos = processes.stream()
+                    .filter(other -> other.previous == process)
+                    .mapToLong(other -> other.computeCorrectedTime(0))
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+            OptionalLong noticed = process.isLabNode() ? findTimeOfDisconnection(process) : OptionalLong.empty();
+            boolean fellSilent = !process.isLabNode() && lastNanos < end - SILENT_NANOS;
+            if (restartNanos != Long.MAX_VALUE || noticed.isPresent() || fellSilent) {
+                long afterLast = noticed.isEmpty()
+                        ? MILLI
+                        : Math.max(0, Math.min(noticed.getAsLong(), restartNanos) - MICRO - lastNanos);
                 process.events.add(JSON.createObjectNode()
-                        .put("at", process.events.get(last).path("at").asLong() + MILLI)
+                        .put("at", process.events.get(last).path("at").asLong() + afterLast)
                         .put("node", process.node)
                         .put("kind", "crashed")
                         .put("what", "its trace ends")
                         .put("role", "down"));
             }
         }
+    }
+
+    /** Returns when a peer first saw one of the connections close that were open at the end of a process's trace. */
+    private OptionalLong findTimeOfDisconnection(NodeProcess process) {
+        return nodes.stream()
+                .flatMap(peer -> connections.findPeerEnd(process, process.events.size(), process.node, peer).stream())
+                .filter(end -> end.closed() != End.NEVER)
+                .mapToLong(end -> end.process().computeCorrectedTime(end.closed()))
+                .min();
     }
 
     private TraceFile mergeEvents() {

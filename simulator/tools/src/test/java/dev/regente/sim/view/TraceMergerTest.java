@@ -14,6 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Merges the traces of several nodes into one order that respects causes. */
 class TraceMergerTest {
@@ -39,6 +41,10 @@ class TraceMergerTest {
 
     private static String receivedMessage(String text, int from) {
         return "\"kind\":\"received\",\"message\":{\"type\":\"X\",\"text\":\"" + text + "\",\"from\":" + from + "}";
+    }
+
+    private static String labLink(String change, int peer) {
+        return "\"kind\":\"link-" + change + "\",\"part\":\"lab\",\"what\":\"n" + peer + "\"";
     }
 
     private TraceFile merge(String... texts) throws IOException {
@@ -84,6 +90,37 @@ class TraceMergerTest {
         assertThat(sent.get("id"))
                 .isEqualTo(trace.events().get(3).get("message").get("id"));
         assertThat(sent.has("fate")).isFalse();
+    }
+
+    /** Node 2 is killed long after its last event, and restarts; its clock is wrong, and it prints messages differently. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 3_600_000, 7_200_000})
+    void labNodesAreMatchedByConnectionAndEndWhenItCloses(long wallMillis) throws IOException {
+        String exchange = event(0, 0, 2, labLink("up", 1))
+                + event(1, 2, 2, receivedMessage("X{}", 1))
+                + event(2, 3, 2, sentMessage("X{}", 1));
+        TraceFile trace = merge(
+                head(1, "a", 3_600_000)
+                        + event(0, 0, 1, labLink("up", 2))
+                        + event(1, 1, 1, sentMessage("X[]", 2))
+                        + event(2, 4, 1, receivedMessage("X[]", 2))
+                        + event(3, 4_999, 1, sentMessage("X[]", 2))
+                        + event(4, 5_000, 1, labLink("down", 2))
+                        + event(5, 5_001, 1, sentMessage("X[]", 2))
+                        + event(6, 9_000, 1, labLink("up", 2))
+                        + event(7, 9_001, 1, sentMessage("X[]", 2))
+                        + event(8, 9_004, 1, receivedMessage("X[]", 2))
+                        + event(9, 60_000, 1, "\"kind\":\"timer\""),
+                head(2, "b", wallMillis) + exchange + head(2, "c", wallMillis + 9_000) + exchange);
+        assertThat(trace.events())
+                .filteredOn(event -> event.has("message"))
+                .extracting(event -> event.at("/message/id").asInt())
+                .containsExactly(1, 2, 5, 6);
+        assertThat(trace.events())
+                .filteredOn(event -> event.get("kind").asText().equals("crashed"))
+                .singleElement()
+                .satisfies(crash ->
+                        assertThat(crash.get("at").asLong() / 1_000_000).isBetween(4_999L, 5_002L));
     }
 
     @Test
