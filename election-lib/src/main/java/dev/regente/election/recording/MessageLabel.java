@@ -44,6 +44,22 @@ public record MessageLabel(String type, String content) {
                 type, content.length() > MAX_CONTENT ? content.substring(0, MAX_CONTENT) + "…" : content);
     }
 
+    /**
+     * Returns the text of a user's message without the fields that contain plain numbers. Unlike {@code n5}, a plain
+     * number may or may not be a node id, so it cannot be shown where nodes have other labels than their ids.
+     */
+    public static String omitPlainNumbers(String type, String text) {
+        List<String> fields = splitFields((text.startsWith(type) ? text.substring(type.length()) : text).strip());
+        List<String> kept =
+                fields.stream().filter(field -> !hasPlainNumber(field)).toList();
+        return kept.size() == fields.size() ? text : kept.isEmpty() ? type : type + kept;
+    }
+
+    /** Returns whether a text has digits outside of node ids, such as {@code n5}, and the names of fields. */
+    public static boolean hasPlainNumber(String text) {
+        return text.replaceAll("\\bn[0-9]{1,9}\\b|\\b[A-Za-z_]\\w*=", "").matches("(?s).*[0-9].*");
+    }
+
     /** Splits a text in brackets at the commas that are not inside nested brackets. */
     private static List<String> splitFields(String text) {
         if (!text.matches("(?s)[\\[({](\\w+=.*)?[\\])}]")) {

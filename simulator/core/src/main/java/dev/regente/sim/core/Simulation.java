@@ -1,6 +1,7 @@
 package dev.regente.sim.core;
 
 import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
@@ -306,6 +307,22 @@ public final class Simulation implements World {
         SimNode node = engine.nodes.getOrThrow(id);
         if (node.up) {
             node.deliverRequest(new Program.Routed(part, ask), 0);
+        }
+    }
+
+    /** Tells a node without a delay that its link to {@code peer} is down, whether or not that is so. Does nothing if the node is down. */
+    public void reportLinkDownNow(NodeId id, NodeId peer) {
+        SimNode node = engine.nodes.getOrThrow(id);
+        SimNode other = engine.nodes.getOrThrow(peer);
+        if (node.up) {
+            engine.queue.add(
+                    new QueuedEvent.Step(
+                            QueuedEvent.Kind.ASK,
+                            node,
+                            new Event.LinkDown<>(peer),
+                            engine.currentEvent,
+                            cause -> engine.processes.notifyOfConnectionChange(node, other, false, cause)),
+                    now());
         }
     }
 

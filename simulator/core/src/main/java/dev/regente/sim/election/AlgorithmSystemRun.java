@@ -39,6 +39,7 @@ public final class AlgorithmSystemRun implements SystemRun, Checker {
     private final Map<String, Purpose> purposes = new TreeMap<>();
     private final Map<String, Mean> measured = new TreeMap<>();
     private final long warmUpNanos;
+    private final boolean ofUserKernel;
     private final BiConsumer<Simulation, LeaderView> clients;
     private long idsSent;
     private long phasesOfWarmUp;
@@ -62,6 +63,7 @@ public final class AlgorithmSystemRun implements SystemRun, Checker {
     public AlgorithmSystemRun(
             SimulatedAlgorithm algorithm, Scenario scenario, BiConsumer<Simulation, LeaderView> clients) {
         this.clients = clients;
+        this.ofUserKernel = AlgorithmCatalog.usesUserKernel(scenario.cluster());
         this.algorithm = algorithm;
         this.program = algorithm.createProgram(scenario);
         this.claims = algorithm.claims(scenario);
@@ -143,7 +145,12 @@ public final class AlgorithmSystemRun implements SystemRun, Checker {
 
     @Override
     public boolean electsOnRequest() {
-        return algorithm.supportsTextbookExercises();
+        return algorithm.supportsTextbookExercises() || ofUserKernel;
+    }
+
+    @Override
+    public boolean electsOnLinkDown() {
+        return ofUserKernel;
     }
 
     @Override

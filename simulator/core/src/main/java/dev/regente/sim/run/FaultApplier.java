@@ -72,6 +72,9 @@ final class FaultApplier {
         } else if (fault instanceof Fault.DriftClock drift) {
             assumptions.markBroken(Assumption.CLOCK_BOUND, "a fault made a node's clock run too fast or too slow");
             nodes.forEach(id -> simulation.driftClock(id, drift.byPpb()));
+        } else if (fault instanceof Fault.Elect) {
+            String leaderless = startElections(nodes.stream().filter(possible).toList());
+            return missed == null ? leaderless : missed;
         } else {
             applyToRunningNodes(fault, nodes);
         }
@@ -84,6 +87,26 @@ final class FaultApplier {
 
     long lastStartNanos() {
         return lastStartNanos;
+    }
+
+    /** Makes the nodes miss their leader. Returns null, or else why one of them cannot. */
+    private String startElections(List<NodeId> nodes) {
+        assumptions.markBroken(Assumption.ONE_STARTER, "a node starts another election");
+        String missed = null;
+        for (NodeId node : nodes) {
+            NodeId leader = system.leaderView().follows(node);
+            if (!system.electsOnLinkDown()) {
+                simulation.deliverRequestNow(node, LeaderView.PART, new ClassicRing.Start());
+            } else if (leader == null
+                    || leader.equals(node)
+                    || !simulation.nodes().contains(leader)) {
+                missed = "your kernel gets elect as linkDown of its leader, but node " + node.number()
+                        + " followed no other node; use starters or initial-leader";
+            } else {
+                simulation.reportLinkDownNow(node, leader);
+            }
+        }
+        return missed;
     }
 
     private String explainMissingTarget(Target target, boolean ofDownNodes) {
@@ -143,9 +166,6 @@ final class FaultApplier {
         } else if (fault instanceof Fault.SlowNode slow) {
             assumptions.markBroken(Assumption.SYNCHRONY, "a node was slow");
             slowDownTemporarily(nodes, slow.byNanos(), lasting, simulation::slowNode);
-        } else if (fault instanceof Fault.Elect) {
-            assumptions.markBroken(Assumption.ONE_STARTER, "a node starts another election");
-            nodes.forEach(id -> simulation.deliverRequestNow(id, LeaderView.PART, new ClassicRing.Start()));
         } else if (fault instanceof Fault.FailDisk) {
             hasLastingImpairment = true;
             nodes.forEach(simulation::failDisk);

@@ -324,7 +324,7 @@ public final class ScenarioRun {
             }
             if (scenario.hasFault(Fault.Elect.class) && !systemRun.electsOnRequest()) {
                 throw new ScenarioException(
-                        "the fault \"elect\" works only with list-ring, chang-roberts, and bully or ring with cluster.heartbeat: off; "
+                        "the fault \"elect\" works only with list-ring, chang-roberts, your own kernels, and bully or ring with cluster.heartbeat: off; "
                                 + scenario.cluster().algorithm() + " decides by itself when it holds an election");
             }
             checks = new InstalledChecks(scenario, systemRun, view);

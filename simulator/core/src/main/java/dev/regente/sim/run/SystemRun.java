@@ -158,6 +158,11 @@ public interface SystemRun {
         return false;
     }
 
+    /** Returns whether {@code elect} reaches a kernel as {@code LinkDown} of its leader, and not as a request. */
+    default boolean electsOnLinkDown() {
+        return false;
+    }
+
     /** Returns what messages of the given type are used for, such as the election or heartbeats. */
     default Purpose purpose(String messageType) {
         return Purpose.ELECTION;

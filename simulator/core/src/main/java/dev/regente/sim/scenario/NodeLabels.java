@@ -37,13 +37,9 @@ public record NodeLabels(int shift, boolean reversed) {
     private static final String PROPOSITION = "[a-z][a-z-]* *\\([^()]*\\)";
     private static final Pattern PROPOSITIONS = Pattern.compile(PROPOSITION);
     private static final Pattern NODE_IN_WORDS = Pattern.compile("\\bnode [0-9]+\\b|from [0-9]+ to itself");
-    /** A field of a user's message that, by its name, holds node ids as plain numbers. */
-    private static final String NODE_FIELD = "\\b(?:ids?|nodes?|leader|winner|candidate|coordinator|starter|initiator"
-            + "|origin|sender|lista|lider|vencedor|candidato|coordenador|origem)=(?:[1-9][0-9]{0,8}\\b|\\[[0-9, ]+\\])";
 
     private static final Pattern NODES_IN_OUTPUT = Pattern.compile(
-            "\\{ (?:at|when): .* \\}|\\b[a-z][a-z-]*\\([^()]*\\)|\\b(?:n|node |leader at [^ ]+: )[0-9]{1,9}\\b|"
-                    + NODE_FIELD);
+            "\\{ (?:at|when): .* \\}|\\b[a-z][a-z-]*\\([^()]*\\)|\\b(?:n|node |leader at [^ ]+: )[0-9]{1,9}\\b");
     private static final Set<String> CLUSTER_KEYS = Set.of("ids", "down", "starters", "initial-leader");
     private static final Set<String> NODE_FIELDS = Set.of("finalLeader", "node", "leader", "ids", "gone", "id");
 
@@ -88,7 +84,7 @@ public record NodeLabels(int shift, boolean reversed) {
 
     /**
      * Replaces ids by labels in a line of simulator output. Ids are recognized in the forms {@code n3} and {@code node
-     * 3}, in propositions such as {@code leads(3)}, in fields such as {@code winner=3}, and in faults written as YAML.
+     * 3}, in propositions such as {@code leads(3)}, and in faults written as YAML.
      */
     public String relabelText(String line) {
         return equals(SAME) ? line : replaceMatches(NODES_IN_OUTPUT, line, this::relabelMention);
@@ -105,7 +101,7 @@ public record NodeLabels(int shift, boolean reversed) {
                     ? mapPropositions(text, this::toLabel)
                     : text.substring(0, open) + relabelText(text.substring(open));
         }
-        int digits = text.contains("=") ? text.indexOf('=') + 1 : Math.max(1, text.lastIndexOf(' ') + 1);
+        int digits = Math.max(1, text.lastIndexOf(' ') + 1);
         return text.substring(0, digits) + mapNumbers(text.substring(digits), this::toLabel);
     }
 

@@ -194,7 +194,7 @@ public final class ElectionFigure {
 
     private List<String> wrapCaption(Round panel, Layout layout) {
         List<String> lines = new ArrayList<>();
-        for (String sentence : layout.byLap() ? captions.describeSteps(panel.steps()) : captions.describeRound(panel)) {
+        for (String sentence : layout.byLap() ? captions.describeDrawnLap(panel) : captions.describeRound(panel)) {
             lines.addAll(SvgWriter.wrapText(sentence, TEXT_SIZE, layout.panelWidth() - 44));
         }
         if (lines.size() > MAX_CAPTION_LINES) {
@@ -287,6 +287,9 @@ public final class ElectionFigure {
             lines.add(nodes.size()
                     + captions.localize(
                             " of " + size + " nodes are drawn.", " dos " + size + " nós aparecem na figura."));
+        }
+        if (layout.byLap()) {
+            captions.describeMessagesOutsideLaps(rounds).ifPresent(lines::add);
         }
         lines.addAll(captions.describeResult(rounds.answer()));
         return lines;

@@ -27,6 +27,9 @@ import java.util.TreeSet;
 final class EventSteps {
     private final Scenario scenario;
     private final NodeLabels labels;
+    private final LeaderView view;
+    /** Null for a built-in algorithm. */
+    private final UserKernelSteps userKernel;
     /**
      * For each node, the labels of the peers with higher ids that have not answered the last message that the node sent
      * them.
@@ -35,9 +38,11 @@ final class EventSteps {
 
     private List<List<Integer>> sides;
 
-    EventSteps(Scenario scenario) {
+    EventSteps(Scenario scenario, LeaderView view) {
+        this.view = view;
         this.scenario = scenario;
         labels = NodeLabels.of(scenario);
+        userKernel = AlgorithmCatalog.usesUserKernel(scenario.cluster()) ? new UserKernelSteps(labels) : null;
         sides = List.of(toLabels(scenario.cluster().ids()));
     }
 
@@ -62,6 +67,9 @@ final class EventSteps {
      * @param skipped the silent node of a ring that it skips, or null
      */
     List<Step> describe(Occurrence event, List<Occurrence.Sent> sent, NodeId skipped, World world) {
+        if (userKernel != null) {
+            userKernel.trackMessages(event, sent);
+        }
         if (event.kind() == Occurrence.Kind.RECEIVED) {
             getOrCreateUnansweredPeers(event.node()).remove(labels.labelOf(event.from()));
         }
@@ -77,6 +85,10 @@ final class EventSteps {
             }
         }
         return steps;
+    }
+
+    MessageLabel label(Occurrence.Sent sent) {
+        return userKernel != null ? userKernel.label(sent) : label(labels, sent.type(), sent.message());
     }
 
     /** Returns the label of a message. Of the published rings' messages, it shows only the id or the drawn number. */
@@ -128,27 +140,40 @@ final class EventSteps {
             case PAUSED -> List.of(createStep(Action.PAUSES, node));
             case RESUMED -> List.of(createStep(Action.RESUMES, node));
             case NETWORK -> describeNetworkChange(world);
-            case STARTED, ASKED -> describeStart(event, sends);
+            case STARTED, ASKED -> describeStart(event, sends, world);
             case TIMER, LINK_DOWN -> sends || decides ? describeTimeout(event) : List.of();
             default -> List.of();
         };
     }
 
-    private List<Step> describeStart(Occurrence event, boolean sends) {
+    private List<Step> describeStart(Occurrence event, boolean sends, World world) {
         List<Step> steps = new ArrayList<>();
         boolean returns = event.kind() == Occurrence.Kind.STARTED && event.atNanos() > 0;
         if (returns && LeaderView.PART.equals(event.part())) {
             steps.add(createStep(Action.RETURNS, event.node()));
         }
-        if (sends) {
+        if (sends && userKernel == null) {
+            Reason missesLeader = hadRunningLeader(event, world) ? Reason.ASSUMES_NO_LEADER : Reason.NOTICES;
             steps.add(createStep(Action.STARTS_ELECTION, event.node())
-                    .because(returns ? Reason.HAS_RETURNED : Reason.NOTICES));
+                    .because(returns ? Reason.HAS_RETURNED : missesLeader));
         }
         return steps;
     }
 
+    private boolean hadRunningLeader(Occurrence event, World world) {
+        Scenario.Cluster cluster = scenario.cluster();
+        if (event.kind() == Occurrence.Kind.STARTED) {
+            return cluster.initialLeader() != null && !cluster.down().contains(cluster.initialLeader());
+        }
+        boolean hasJustWon = event.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance);
+        return view.leaders(world).size() > (hasJustWon ? 1 : 0);
+    }
+
     /** Describes a timeout or a closed connection. */
     private List<Step> describeTimeout(Occurrence event) {
+        if (userKernel != null) {
+            return userKernel.describeTimerOrLink(event);
+        }
         NodeId node = event.node();
         if (event.event() instanceof Event.LinkDown<?> down) {
             return List.of(createStep(Action.SUSPECTS, node, down.peer()));
@@ -171,12 +196,7 @@ final class EventSteps {
             return List.of(new Step(
                     Action.NO_ANSWER, labels.labelOf(node), "", List.copyOf(getOrCreateUnansweredPeers(node))));
         }
-        if (!AlgorithmCatalog.usesUserKernel(scenario.cluster())) {
-            return List.of(createStep(Action.TIMEOUT_EXPIRES, node));
-        }
-        // Only the author of a kernel knows the names of its timers.
-        String timer = ((Event.TimerFired<?>) event.event()).timer();
-        return List.of(new Step(Action.TIMER_EXPIRES, labels.labelOf(node), timer, List.of()));
+        return List.of(createStep(Action.TIMEOUT_EXPIRES, node));
     }
 
     private List<Step> describeNetworkChange(World world) {

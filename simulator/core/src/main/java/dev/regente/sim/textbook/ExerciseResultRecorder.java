@@ -8,6 +8,7 @@ import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Latency;
 import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.SystemRun;
@@ -36,6 +37,7 @@ public final class ExerciseResultRecorder implements Checker {
     private final List<Long> turnarounds = new ArrayList<>();
     private final RingTrips trips;
     private final long timeoutNanos;
+    private final boolean ofUserKernel;
     /** The number of the last election message, and the time at which it was sent. */
     private long lastMessage;
 
@@ -57,10 +59,16 @@ public final class ExerciseResultRecorder implements Checker {
 
     /** Creates a recorder for one run of the given scenario. */
     public ExerciseResultRecorder(Scenario scenario) {
+        this(scenario, false);
+    }
+
+    /** Creates a recorder that follows the messages of a user's kernel round the ring if {@code userKernelIsRing} is set. */
+    public ExerciseResultRecorder(Scenario scenario, boolean userKernelIsRing) {
         Scenario.Cluster cluster = scenario.cluster();
+        ofUserKernel = AlgorithmCatalog.usesUserKernel(cluster);
         algorithm = AlgorithmCatalog.find(cluster);
         labels = NodeLabels.of(scenario);
-        trips = new RingTrips(scenario);
+        trips = new RingTrips(scenario, userKernelIsRing);
         timeoutNanos = cluster.timeoutNanos();
         view = new LeaderView(cluster.initialLeader());
         view.startsWith(cluster.ids(), cluster.down());
@@ -79,10 +87,13 @@ public final class ExerciseResultRecorder implements Checker {
                 && (cluster.heartbeatNanos() == 0 || cluster.safety().equals("classic"));
     }
 
-    /** Returns whether textbooks count the given message; they exclude heartbeats and acknowledgements. */
+    /**
+     * Returns whether textbooks count the given message; they exclude heartbeats and acknowledgements. The name of a
+     * user's message does not tell what it is for.
+     */
     private boolean isCounted(Occurrence event, String type, Object message) {
         return LeaderView.PART.equals(event.part())
-                && !MessageLabel.isRoutine(type)
+                && (ofUserKernel || !MessageLabel.isRoutine(type))
                 && (algorithm.isEmpty() || algorithm.get().classifyMessage(message) != SystemRun.Purpose.LIVENESS);
     }
 
@@ -132,14 +143,19 @@ public final class ExerciseResultRecorder implements Checker {
             turnarounds.set(turnarounds.size() - 1, event.atNanos() - electionStartNanos);
             decided |= view.agreedLeader(now) != null && (elected || inTransit == 0);
         }
+        // The last message may be one to a crashed node, as when a winner tells all others.
+        decided |= ofUserKernel && arrives && inTransit == 0 && view.agreedLeader(now) != null;
         if (elected && view.leaders(now).size() > 1) {
             rivals.addAll(view.leaders(now));
         }
     }
 
-    private static boolean canTriggerElection(Occurrence event) {
+    private boolean canTriggerElection(Occurrence event) {
         return switch (event.kind()) {
-            case STARTED, ASKED, CRASHED, PAUSED, NETWORK, LINK_DOWN -> true;
+            case STARTED, ASKED, LINK_DOWN -> true;
+            // A user's kernel is not told of these, so a timer soon after its last message belongs to the previous
+            // election.
+            case CRASHED, PAUSED, NETWORK -> !ofUserKernel || event.atNanos() - lastSentNanos > timeoutNanos;
             default -> event.notices().stream().anyMatch(ElectionNotice.Suspected.class::isInstance);
         };
     }
@@ -193,10 +209,18 @@ public final class ExerciseResultRecorder implements Checker {
                 endless);
     }
 
-    /** Returns whether a message is in transit, or a node of a ring may still send it again to the next node. */
+    /** Returns whether a message is in transit, or one was sent so recently that a timer may still cause the next. */
     private boolean isUnfinished() {
-        return inTransit > 0
-                || (trips.goesRound() && !lastMessageArrived && world.now() - lastSentNanos <= timeoutNanos);
+        boolean maySendAgain =
+                ofUserKernel ? !sent.isEmpty() && hasRunningTimer() : trips.goesRound() && !lastMessageArrived;
+        return inTransit > 0 || (maySendAgain && world.now() - lastSentNanos <= timeoutNanos);
+    }
+
+    private boolean hasRunningTimer() {
+        return world instanceof Simulation simulation
+                && world.nodes().stream()
+                        .anyMatch(node -> world.isUp(node)
+                                && !simulation.timers(node, LeaderView.PART).isEmpty());
     }
 
     List<RingTrips.Trip> findEndlessTrips() {

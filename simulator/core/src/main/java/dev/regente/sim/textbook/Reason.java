@@ -18,7 +18,7 @@ public enum Reason {
     ANNOUNCED_ITSELF(3, "{others} has announced itself", "{others} anunciou que venceu"),
     HIGHER_RUNS(4, "a [higher|smaller] node has answered", "um nó [maior|menor] respondeu"),
     STARTS_AGAIN(4, "<it starts|they start> the election again", "<recomeça|recomeçam> a eleição"),
-    KNOWS_OF_CRASH(5, "it knows that no [higher|smaller] node is running", "sabe que não há nó [maior|menor] ativo"),
+    KNOWS_OF_CRASH(5, "it assumes that no [higher|smaller] node is running", "supõe que não há nó [maior|menor] ativo"),
 
     // both rings
     NEXT_ON_RING(1, "{others} is next on the ring", "{others} é o nó seguinte do anel"),
@@ -61,7 +61,10 @@ public enum Reason {
             0,
             "its candidate, {about}, has crashed, and no other node stops it",
             "o seu candidato, {about}, caiu, e nenhum outro nó a retira do anel"),
-    NOBODY_STOPS(0, "no node that it reaches stops it", "nenhum dos nós que ela alcança a retira do anel");
+    NOBODY_STOPS(0, "no node that it reaches stops it", "nenhum dos nós que ela alcança a retira do anel"),
+
+    // an election although a leader is running
+    ASSUMES_NO_LEADER(1, "<it assumes|they assume> that a leader is missing", "<supõe|supõem> que falta um líder");
 
     final int rule;
     final String english;

@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 
 /**
  * Follows messages round a ring, to tell their laps apart and to find those that never stop. A <i>trip</i> is the way
- * of one message, as the nodes pass it on or send it again to the node after a silent one. A user's kernel counts as a
- * ring as long as all its messages travel in this way.
+ * of one message, as the nodes pass it on or send it again to the node after a silent one. A user's kernel is followed
+ * only if it is declared to be a ring, and as long as its messages travel in this way or are replies.
  */
 final class RingTrips {
     /** The most laps that a message of a textbook's ring needs; Chang and Roberts's ELECTION may need two. */
@@ -60,14 +60,17 @@ final class RingTrips {
     /** The trips that have taken more than {@link #MOST_LAPS} laps, and that no node has stopped. */
     private final Set<Trip> circling = new LinkedHashSet<>();
 
+    private final boolean ofUserKernel;
+    private final Set<String> replyTypes = new LinkedHashSet<>();
+
     private NodeId skipped;
     private boolean goesRound;
 
-    RingTrips(Scenario scenario) {
+    RingTrips(Scenario scenario, boolean userKernelIsRing) {
+        ofUserKernel = AlgorithmCatalog.usesUserKernel(scenario.cluster());
         ring = scenario.arranged().cluster().ids();
         goesRound = ring.size() <= MAX_NODES
-                && (ALGORITHMS.contains(Narrator.findAlgorithmName(scenario))
-                        || AlgorithmCatalog.usesUserKernel(scenario.cluster()));
+                && (ofUserKernel ? userKernelIsRing : ALGORITHMS.contains(Narrator.findAlgorithmName(scenario)));
         if (goesRound) {
             ring.forEach(node -> places.put(node, places.size()));
         }
@@ -83,9 +86,9 @@ final class RingTrips {
         return lapsOfEvent.get(message);
     }
 
-    /** Returns the silent node whose message the last event sent to the next one, or null. */
+    /** Returns the silent node whose message the last event sent to the next one; null if none is known. */
     NodeId findSkipped() {
-        return goesRound ? skipped : null;
+        return goesRound && !ofUserKernel ? skipped : null;
     }
 
     /** Follows the messages of an event; {@code sent} are those that textbooks count. */
@@ -100,6 +103,9 @@ final class RingTrips {
                 : null;
         boolean passedOn = false;
         for (Occurrence.Sent each : sent) {
+            if (ofUserKernel && isReply(event, each, world)) {
+                continue;
+            }
             Hop hop = continueTrip(event, arrived, each, world);
             passedOn |= arrived != null && hop.trip().equals(arrived.trip());
             underWayBySender
@@ -118,6 +124,30 @@ final class RingTrips {
         }
     }
 
+    /**
+     * Returns whether a message goes back to the sender instead of round the ring. If only two nodes are left, both
+     * ways lead to the sender; a reply is then of a type that accompanies the message which is passed on.
+     */
+    private boolean isReply(Occurrence event, Occurrence.Sent sent, World world) {
+        if (event.kind() != Occurrence.Kind.RECEIVED || !sent.to().equals(event.from())) {
+            return false;
+        }
+        if (!sent.type().equals(event.messageType())
+                && event.sent().stream().anyMatch(other -> other.type().equals(event.messageType()))) {
+            replyTypes.add(sent.type());
+        }
+        return replyTypes.contains(sent.type()) || skipsRunningNode(event.node(), sent.to(), world);
+    }
+
+    private boolean skipsRunningNode(NodeId from, NodeId to, World world) {
+        for (int between = 1; between < countPlaces(from, to); between++) {
+            if (world.isUp(ring.get((places.get(from) + between) % ring.size()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private Hop continueTrip(Occurrence event, Hop arrived, Occurrence.Sent sent, World world) {
         NodeId node = event.node();
         int ahead = countPlaces(node, sent.to());
@@ -129,9 +159,7 @@ final class RingTrips {
             skipped = skipped == null ? silent.to() : skipped;
             return new Hop(silent.trip(), sent.number(), sent.to(), silent.distance());
         }
-        for (int between = 1; between < ahead && goesRound; between++) {
-            goesRound = !world.isUp(ring.get((places.get(node) + between) % ring.size()));
-        }
+        goesRound &= !skipsRunningNode(node, sent.to(), world);
         return arrived != null && arrived.trip().type.equals(sent.type())
                 ? new Hop(
                         arrived.trip(), sent.number(), sent.to(), arrived.distance() + countPlaces(event.from(), node))

@@ -68,7 +68,8 @@ public record Round(
     }
 
     /**
-     * What a node does or what happens to it. A caption lists the actions of a round in the order of these constants.
+     * What a node does or what happens to it. A caption lists the actions of a round in the order of these constants,
+     * as far as each node's steps keep their own order.
      */
     public enum Action {
         WAS_LEADER,
@@ -79,9 +80,11 @@ public record Round(
         RETURNS,
         SPLITS,
         HEALS,
+        LOSES_LINK,
         SUSPECTS,
         NO_ANSWER,
         TIMER_EXPIRES,
+        SOME_TIMER_EXPIRES,
         TIMEOUT_EXPIRES,
         WAITED_IN_VAIN,
         STARTS_ELECTION,
@@ -99,7 +102,9 @@ public record Round(
         WAITS_FOR_ANSWER,
         WAITS_FOR_RETURN,
         GOES_ON,
-        NEVER_ENDS
+        NEVER_ENDS,
+        /** A lap overlaps others in time. The step has its milliseconds as text, and the numbers of those laps. */
+        OVERLAPS
     }
 
     /**

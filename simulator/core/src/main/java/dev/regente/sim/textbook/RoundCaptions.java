@@ -5,13 +5,10 @@ import dev.regente.sim.textbook.Round.Arrow;
 import dev.regente.sim.textbook.Round.Step;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Writes the captions of a textbook exercise in English or Portuguese: a description of each round or lap, and the
@@ -41,7 +38,7 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
     }
 
     /** Returns the heading of a lap, such as "Lap 1: ELECTION from 3". */
-    String formatLapHeading(Round lap) {
+    public String formatLapHeading(Round lap) {
         List<Arrow> arrows = lap.arrows();
         List<Integer> starters = new ArrayList<>(List.of(arrows.get(0).from()));
         for (int i = 1; i < arrows.size(); i++) {
@@ -57,29 +54,44 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
 
     /** Describes a round in sentences. Nodes that do the same thing share a sentence. */
     public List<String> describeRound(Round round) {
-        return describeSteps(round.steps().stream()
-                .sorted(Comparator.comparing(Step::action))
+        return describeGroups(StepGroups.group(round.steps(), true));
+    }
+
+    /** Describes a lap with one sentence for each step, in the order of time. */
+    public List<String> describeLap(Round lap) {
+        return lap.steps().stream()
+                .map(step -> formatSentence(step, Set.of(step.node())))
+                .toList();
+    }
+
+    /** Describes a lap without the steps that its arrows show. */
+    List<String> describeDrawnLap(Round lap) {
+        return describeSteps(lap.steps().stream()
+                .filter(step -> step.action() != Action.SENDS || step.reason() == Reason.OWN_ID_HIGHER)
                 .toList());
+    }
+
+    /** Says how many messages belong to no lap; empty if the laps have all, or if the run is not shown to its end. */
+    public Optional<String> describeMessagesOutsideLaps(ElectionRounds rounds) {
+        long outside = rounds.answer().totalMessagesSent()
+                - rounds.laps().stream().mapToLong(lap -> lap.arrows().size()).sum();
+        return outside == 0 || rounds.cutShort() || !rounds.answer().endless().isEmpty()
+                ? Optional.empty()
+                : Optional.of(localize(
+                                "Replies to the sender, which the laps leave out: ",
+                                "Respostas ao remetente, que as voltas omitem: ")
+                        + outside + ".");
     }
 
     /** Describes steps in their order. Nodes that do the same thing for the same reason share a sentence. */
     List<String> describeSteps(List<Step> steps) {
-        Map<Step, Set<Integer>> othersByStep = new LinkedHashMap<>();
-        for (Step step : steps) {
-            Step key = copy(step, step.node(), step.action() == Action.FOLLOWS ? step.others() : List.of());
-            othersByStep.computeIfAbsent(key, each -> new TreeSet<>()).addAll(step.others());
-        }
-        Map<Step, Set<Integer>> nodesByStep = new LinkedHashMap<>();
-        othersByStep.forEach((step, others) -> nodesByStep
-                .computeIfAbsent(copy(step, 0, List.copyOf(others)), key -> new TreeSet<>())
-                .add(step.node()));
-        List<String> sentences = new ArrayList<>();
-        nodesByStep.forEach((step, nodes) -> sentences.add(formatSentence(step, nodes)));
-        return sentences;
+        return describeGroups(StepGroups.group(steps, false));
     }
 
-    private static Step copy(Step step, int node, List<Integer> others) {
-        return new Step(step.action(), node, step.what(), others, step.reason(), step.about());
+    private List<String> describeGroups(List<StepGroups.Group> groups) {
+        return groups.stream()
+                .map(group -> formatSentence(group.step(), group.nodes()))
+                .toList();
     }
 
     private String formatSentence(Step step, Set<Integer> nodes) {
@@ -88,14 +100,16 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
             pattern = pattern.substring(0, pattern.length() - 1)
                     + localize(", because " + step.reason().english, ", pois " + step.reason().portuguese) + ".";
         }
+        boolean isAboutLaps = step.action() == Action.OVERLAPS;
+        int count = isAboutLaps ? step.others().size() : nodes.size();
         // {what} is replaced last. It may be the text of a message from a student's algorithm, and that text could
         // itself contain a placeholder such as {nodes}.
-        return pattern.replaceAll("<([^|]*)\\|([^>]*)>", nodes.size() == 1 ? "$1" : "$2")
+        return pattern.replaceAll("<([^|]*)\\|([^>]*)>", count == 1 ? "$1" : "$2")
                 .replaceAll("\\[([^|]*)\\|([^\\]]*)\\]", smallestWins ? "$2" : "$1")
                 .replace("{nodes}", formatList(nodes))
                 .replace("{others}", formatList(step.others()))
                 .replace("{about}", Integer.toString(step.about()))
-                .replace("{what}", step.what());
+                .replace("{what}", isAboutLaps ? localizeDecimals(step.what()) : step.what());
     }
 
     private static String englishPattern(Action action) {
@@ -111,6 +125,9 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
             case SUSPECTS -> "{nodes} <suspects|suspect> {others}.";
             case NO_ANSWER -> "{nodes} <gets|get> no answer from {others}.";
             case TIMER_EXPIRES -> "The timer {what} expires on {nodes}.";
+            case SOME_TIMER_EXPIRES -> "A timer expires on {nodes}.";
+            case LOSES_LINK -> "{nodes} <notices|notice> that the link to {others} is down.";
+            case OVERLAPS -> "{what} ms, overlapping <lap|laps> {others}.";
             case STARTS_ELECTION -> "{nodes} <starts|start> an election.";
             case MESSAGE_IS_BACK -> "{what} is back at {nodes}.";
             case DISCARDS -> "{nodes} <discards|discard> {what}.";
@@ -145,6 +162,9 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
             case SUSPECTS -> "{nodes} <suspeita|suspeitam> de {others}.";
             case NO_ANSWER -> "{nodes} não <recebe|recebem> resposta de {others}.";
             case TIMER_EXPIRES -> "O temporizador {what} expira em {nodes}.";
+            case SOME_TIMER_EXPIRES -> "Um temporizador expira em {nodes}.";
+            case LOSES_LINK -> "{nodes} <percebe|percebem> que o enlace com {others} caiu.";
+            case OVERLAPS -> "{what} ms, em paralelo com <a volta|as voltas> {others}.";
             case STARTS_ELECTION -> "{nodes} <inicia|iniciam> uma eleição.";
             case MESSAGE_IS_BACK -> "{what} retorna a {nodes}.";
             case DISCARDS -> "{nodes} <descarta|descartam> {what}.";
@@ -293,10 +313,18 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
                 : String.join(", ", words.subList(0, last)) + localize(" and ", " e ") + words.get(last);
     }
 
-    /** Formats a number with up to three decimals. */
     private String formatNumber(double value) {
+        return localizeDecimals(formatDecimal(value));
+    }
+
+    private String localizeDecimals(String numbers) {
+        return numbers.replace(".", localize(".", ","));
+    }
+
+    /** Formats a number with a point and up to three decimals. */
+    static String formatDecimal(double value) {
         long thousandths = Math.round(value * 1000);
         String decimals = Long.toString(1000 + thousandths % 1000).substring(1).replaceAll("0+$", "");
-        return thousandths / 1000 + (decimals.isEmpty() ? "" : localize(".", ",") + decimals);
+        return thousandths / 1000 + (decimals.isEmpty() ? "" : "." + decimals);
     }
 }

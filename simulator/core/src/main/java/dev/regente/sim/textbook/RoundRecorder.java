@@ -48,7 +48,7 @@ public final class RoundRecorder implements Checker {
     private boolean cutShort;
 
     /** Locates the arrow of a message: its round and its lap, which may be null, each with the arrow's index there. */
-    private record SentArrow(Round round, int index, Round lap, int indexInLap) {}
+    private record SentArrow(Round round, int index, LapRecorder.Panel lap, int indexInLap) {}
 
     /**
      * Creates a recorder for one run of the given scenario.
@@ -56,6 +56,11 @@ public final class RoundRecorder implements Checker {
      * @throws IllegalArgumentException if the scenario has more than {@value #MAX_NODES} nodes
      */
     public RoundRecorder(Scenario scenario) {
+        this(scenario, false);
+    }
+
+    /** Like {@link #RoundRecorder(Scenario)}; a user's kernel has laps only if {@code userKernelIsRing} is set. */
+    public RoundRecorder(Scenario scenario, boolean userKernelIsRing) {
         if (scenario.cluster().ids().size() > MAX_NODES) {
             throw new IllegalArgumentException("rounds can be shown for at most " + MAX_NODES + " nodes, not "
                     + scenario.cluster().ids().size()
@@ -63,8 +68,8 @@ public final class RoundRecorder implements Checker {
         }
         this.scenario = scenario.arranged();
         labels = NodeLabels.of(scenario);
-        answer = new ExerciseResultRecorder(scenario);
-        eventSteps = new EventSteps(this.scenario);
+        answer = new ExerciseResultRecorder(scenario, userKernelIsRing);
+        eventSteps = new EventSteps(this.scenario, answer.leaderView());
         narrator = Narrator.of(this.scenario);
     }
 
@@ -122,6 +127,9 @@ public final class RoundRecorder implements Checker {
             steps = narrator.explain(event, world, steps);
         }
         if (steps.isEmpty() && sent.isEmpty()) {
+            if (!rounds.isEmpty()) {
+                continueLap(event.messageNumber(), rounds.get(rounds.size() - 1), event);
+            }
             if (!rounds.isEmpty() && event.atNanos() == lastEventNanos) {
                 updateWaits(rounds.get(rounds.size() - 1), world);
             }
@@ -160,21 +168,21 @@ public final class RoundRecorder implements Checker {
 
     /** Adds the steps of an event to the lap of the message that it received, or else of the first that it sent. */
     private void addToLap(Occurrence event, List<Occurrence.Sent> sent, List<Step> steps, Round round) {
-        Round lap = continueLap(event.messageNumber(), round);
-        if (lap == null && !sent.isEmpty()) {
-            lap = continueLap(sent.get(0).number(), round);
+        LapRecorder.Panel lap = continueLap(event.messageNumber(), round, event);
+        for (int i = 0; lap == null && i < sent.size(); i++) {
+            lap = continueLap(sent.get(i).number(), round, event);
         }
-        if (lap != null) {
-            lap.steps().addAll(steps);
-        } else {
-            laps.addOtherSteps(steps);
+        for (Step step : steps) {
+            laps.addStep(lap, step);
+        }
+        if (lap == null) {
             lastRoundOutsideLaps = round.number();
         }
     }
 
-    private Round continueLap(long message, Round round) {
+    private LapRecorder.Panel continueLap(long message, Round round, Occurrence event) {
         RingTrips.Lap lap = answer.trips().goesRound() ? answer.trips().findLap(message) : null;
-        return lap == null ? null : laps.continueLap(lap, round);
+        return lap == null ? null : laps.continueLap(lap, round, event.atNanos());
     }
 
     private boolean beginsRound(Occurrence event) {
@@ -206,40 +214,37 @@ public final class RoundRecorder implements Checker {
     }
 
     private void recordSend(Round round, Occurrence event, Occurrence.Sent sent) {
-        MessageLabel label = EventSteps.label(labels, sent.type(), sent.message());
+        MessageLabel label = eventSteps.label(sent);
         Arrow arrow = new Arrow(labels.labelOf(event.node()), labels.labelOf(sent.to()), label, false);
         Step step = narrator.explainSend(
                 event, sent, new Step(Action.SENDS, arrow.from(), label.toString(), List.of(arrow.to())));
-        Round lap = continueLap(sent.number(), round);
+        LapRecorder.Panel lap = continueLap(sent.number(), round, event);
         SentArrow place = new SentArrow(
                 round,
                 round.arrows().size(),
                 lap,
-                lap == null ? 0 : lap.arrows().size());
+                lap == null ? 0 : lap.content.arrows().size());
         arrows.put(sent.number(), place);
         round.arrows().add(arrow);
         round.steps().add(step);
         if (lap != null) {
-            lap.arrows().add(arrow);
-            if (step.reason() == Reason.OWN_ID_HIGHER) { // the arrows say all about the other messages
-                lap.steps().add(step);
-            }
+            lap.content.arrows().add(arrow);
+            laps.addStep(lap, step);
         }
         if (sent.fate() == Occurrence.Fate.LOST || sent.fate() == Occurrence.Fate.CUT) {
             markLost(place);
         }
     }
 
-    private static void markLost(SentArrow sent) {
-        markLost(sent.round(), sent.index());
+    private void markLost(SentArrow sent) {
+        Arrow arrow = sent.round().arrows().get(sent.index());
+        Arrow lost = new Arrow(arrow.from(), arrow.to(), arrow.label(), true);
+        Step step = new Step(Action.IS_LOST, arrow.from(), arrow.label().type(), List.of(arrow.to()));
+        sent.round().arrows().set(sent.index(), lost);
+        sent.round().steps().add(step);
         if (sent.lap() != null) {
-            markLost(sent.lap(), sent.indexInLap());
+            sent.lap().content.arrows().set(sent.indexInLap(), lost);
+            laps.addStep(sent.lap(), step);
         }
-    }
-
-    private static void markLost(Round round, int index) {
-        Arrow arrow = round.arrows().get(index);
-        round.arrows().set(index, new Arrow(arrow.from(), arrow.to(), arrow.label(), true));
-        round.steps().add(new Step(Action.IS_LOST, arrow.from(), arrow.label().type(), List.of(arrow.to())));
     }
 }

@@ -5,6 +5,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.recording.JsonLine;
 import dev.regente.election.recording.TraceEventFields;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
@@ -94,11 +95,13 @@ public final class RunTraceWriter implements Checker {
     }
 
     private void write(JsonLine line) {
+        boolean ofUserKernel = AlgorithmCatalog.usesUserKernel(scenario.cluster());
         if (out != null) {
-            out.accept(TraceRelabeler.relabel(line.toString(), NodeLabels.of(scenario)));
+            out.accept(TraceRelabeler.relabel(line.toString(), NodeLabels.of(scenario), ofUserKernel));
         }
         if (brief != null) {
-            brief.accept(TraceRelabeler.relabel(line.without("vector").toString(), NodeLabels.of(scenario)));
+            brief.accept(
+                    TraceRelabeler.relabel(line.without("vector").toString(), NodeLabels.of(scenario), ofUserKernel));
         }
     }
 

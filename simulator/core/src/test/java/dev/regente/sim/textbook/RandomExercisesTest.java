@@ -14,6 +14,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +138,30 @@ class RandomExercisesTest {
                 }
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bully", "ring", "chang-roberts"})
+    void stepsOfOneNodeKeepTheirOrder(String algorithm) {
+        for (int seed = 0; seed < EXERCISES; seed++) {
+            for (Round round : TextbookExerciseRunner.runAndRecordRounds(draw(algorithm, seed, false))
+                    .all()) {
+                for (int node : round.nodes().keySet()) {
+                    assertThat(listActions(StepGroups.group(round.steps(), true).stream()
+                                    .filter(group -> group.nodes().contains(node))
+                                    .map(StepGroups.Group::step)))
+                            .as("seed %d, round %d, node %d", seed, round.number(), node)
+                            .isEqualTo(listActions(round.steps().stream().filter(step -> step.node() == node)));
+                }
+            }
+        }
+    }
+
+    /** Lists the actions without immediate repetitions, which may share a sentence. */
+    private static String listActions(Stream<Round.Step> steps) {
+        return steps.map(step -> "<" + step.action() + ">")
+                .collect(Collectors.joining())
+                .replaceAll("(<\\w+>)\\1+", "$1");
     }
 
     private static double measureSmallestTextOnSlide(String svg) {

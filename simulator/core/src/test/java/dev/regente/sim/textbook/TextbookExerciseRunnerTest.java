@@ -250,4 +250,27 @@ class TextbookExerciseRunnerTest {
     void labelHasWhatAMessageCarries(String type, String text, String label) {
         assertThat(MessageLabel.of(type, text)).hasToString(label);
     }
+
+    @Test
+    void onlyLapsThatOverlapSaySo() {
+        ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(
+                scenario("chang-roberts, ids: [3, 2, 1], starters: [3, 2]", null));
+        assertThat(rounds.laps())
+                .extracting(lap -> new RoundCaptions(false)
+                        .describeDrawnLap(lap).stream()
+                                .filter(line -> line.contains("overlap"))
+                                .toList())
+                .containsExactly(
+                        List.of("0-2 ms, overlapping lap 2."), List.of("0-3 ms, overlapping lap 1."), List.of());
+    }
+
+    @Test
+    void nodeOnlyAssumesThatARunningLeaderIsGone() {
+        ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(
+                scenario("bully, settings: { form: coulouris }, nodes: 3, initial-leader: 3", "{ at: 4ms, elect: 2 }"));
+        assertThat(new RoundCaptions(false).describeRound(rounds.all().get(0)))
+                .contains(
+                        "2 starts an election, because it assumes that a leader is missing.",
+                        "2 becomes the leader, because it assumes that no higher node is running.");
+    }
 }

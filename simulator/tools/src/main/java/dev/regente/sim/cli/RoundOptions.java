@@ -37,7 +37,10 @@ final class RoundOptions {
             description = "With --steps or --svg: only these rounds, or all; a ring is then drawn by rounds.")
     private String range;
 
-    @Option(names = "--laps", paramLabel = "FIRST..LAST", description = "With --svg: only these laps of a ring.")
+    @Option(
+            names = "--laps",
+            paramLabel = "FIRST..LAST",
+            description = "With --steps or --svg: these laps of a ring, or all. It declares your own kernel a ring.")
     private String laps;
 
     @Option(names = "--nodes", split = ",", paramLabel = "ID", description = "With --svg: draw only these nodes.")
@@ -52,6 +55,11 @@ final class RoundOptions {
     /** Returns whether {@code --steps} or {@code --svg} was given. */
     boolean isRequested() {
         return steps || svg != null;
+    }
+
+    /** Returns whether {@code --laps} or the lab of a user's kernel says that the kernel is a ring. */
+    boolean declaresRing(Scenario scenario) throws IOException {
+        return laps != null || KernelLab.isRing(scenario.cluster());
     }
 
     boolean isPortuguese() {
@@ -70,8 +78,9 @@ final class RoundOptions {
         if ((range != null && !isRequested()) || (!nodes.isEmpty() && svg == null)) {
             throw new IllegalArgumentException("--rounds requires --steps or --svg, and --nodes requires --svg");
         }
-        if (laps != null && (svg == null || range != null)) {
-            throw new IllegalArgumentException("--laps requires --svg, and cannot be combined with --rounds");
+        if (laps != null && (!isRequested() || range != null)) {
+            throw new IllegalArgumentException(
+                    "--laps requires --steps or --svg, and cannot be combined with --rounds");
         }
         parseRange("round", range);
         parseRange("lap", laps);
@@ -89,7 +98,11 @@ final class RoundOptions {
         }
     }
 
-    private record Range(int first, int last) {}
+    private record Range(int first, int last) {
+        List<Round> select(ElectionRounds rounds, boolean byLap) {
+            return byLap ? rounds.selectLaps(first, last) : rounds.selectRounds(first, last);
+        }
+    }
 
     /** Reads a range of rounds or laps; null stands for all. */
     private static Range parseRange(String kind, String text) {
@@ -107,15 +120,20 @@ final class RoundOptions {
         return parsed;
     }
 
-    /** Prints the rounds if {@code --steps} was given. Returns whether they were printed. */
+    /** Prints the rounds or laps if {@code --steps} was given. Returns whether they were printed. */
     boolean printRoundsIfRequested(ElectionRounds rounds, RoundCaptions captions, PrintWriter out) {
         if (steps) {
-            Range chosen = parseRange("round", range);
-            for (Round round : rounds.selectRounds(chosen.first(), chosen.last())) {
-                out.println(captions.formatHeading(round));
-                captions.describeRound(round).forEach(sentence -> out.println("  " + sentence));
+            boolean byLap = laps != null;
+            Range chosen = byLap ? parseRange("lap", laps) : parseRange("round", range);
+            for (Round part : chosen.select(rounds, byLap)) {
+                out.println(byLap ? captions.formatLapHeading(part) : captions.formatHeading(part));
+                (byLap ? captions.describeLap(part) : captions.describeRound(part))
+                        .forEach(sentence -> out.println("  " + sentence));
             }
-            if (rounds.cutShort() && chosen.last() > rounds.all().size()) {
+            if (byLap) {
+                captions.describeMessagesOutsideLaps(rounds).ifPresent(out::println);
+            }
+            if (rounds.cutShort() && chosen.last() > (byLap ? rounds.laps() : rounds.all()).size()) {
                 out.println(
                         translate("the run goes on after round " + rounds.all().size() + "; --trace shows all of it"));
             }
@@ -131,9 +149,7 @@ final class RoundOptions {
         boolean byLap = laps != null || (range == null && !rounds.laps().isEmpty());
         String kind = byLap ? "lap" : "round";
         Range chosen = parseRange(kind, byLap ? laps : range);
-        List<Round> panels = byLap
-                ? rounds.selectLaps(chosen.first(), chosen.last())
-                : rounds.selectRounds(chosen.first(), chosen.last());
+        List<Round> panels = chosen.select(rounds, byLap);
         ElectionFigure figure = new ElectionFigure(rounds, captions, nodes);
         Files.writeString(
                 svg,

@@ -86,9 +86,10 @@ final class RunScenarioCommand extends SimSubcommand {
         warnIfKernelSeesOtherIds(scenario);
         Choices choices = Choices.seeded(scenario.seed());
         RunTimeline timeline = new RunTimeline(scenario);
-        RoundRecorder rounds = byRound.isRequested() ? new RoundRecorder(scenario) : null;
+        boolean isRing = byRound.declaresRing(scenario);
+        RoundRecorder rounds = byRound.isRequested() ? new RoundRecorder(scenario, isRing) : null;
         ExerciseResultRecorder answers = byRound.isRequested() || ExerciseResultRecorder.isExercise(scenario)
-                ? new ExerciseResultRecorder(scenario)
+                ? new ExerciseResultRecorder(scenario, isRing)
                 : null;
         ScenarioRun.Outcome outcome = view.runAndWriteFiles(scenario, out, watchers -> {
             List<Checker> all = new ArrayList<>(watchers);
@@ -136,9 +137,11 @@ final class RunScenarioCommand extends SimSubcommand {
     private void warnIfKernelSeesOtherIds(Scenario scenario) {
         NodeLabels labels = NodeLabels.of(scenario);
         if (AlgorithmCatalog.usesUserKernel(scenario.cluster()) && !labels.equals(NodeLabels.SAME)) {
-            String id = labels.reversed() ? labels.shift() + " - i" : "i + " + labels.shift();
-            err().println(byRound.translate("note: your kernel sees the node i as " + id
-                    + "; the output shows i, except for plain numbers in fields whose names do not suggest a node"));
+            String id = labels.reversed() ? "the ids in reverse order" : "the node i as i + " + labels.shift();
+            err().println(
+                            byRound.translate(
+                                    "note: your kernel sees " + id
+                                            + ", so steps and figures leave out fields with plain numbers; to see them, count from 1 and let the highest win"));
             err().flush();
         }
     }

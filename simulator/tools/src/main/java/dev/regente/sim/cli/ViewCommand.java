@@ -22,7 +22,8 @@ final class ViewCommand extends SimSubcommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
-            description = "A trace of sim run, or the traces of all nodes of a cluster (regente node --trace FILE).")
+            description =
+                    "A trace of sim run, or the traces of all nodes of a cluster (--trace FILE of node or lab node).")
     private List<Path> files = new ArrayList<>();
 
     @Option(names = "--html", paramLabel = "FILE", description = "Write the page here.")

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,6 +39,7 @@ public final class KernelProgramRegistry implements AutoCloseable {
     private static final long MAX_DIGESTED = 64 << 20;
 
     private final Map<String, KernelProgram> programs = new TreeMap<>();
+    private final Map<String, Path> pythonFiles = new TreeMap<>();
     private final Set<String> used = ConcurrentHashMap.newKeySet();
     private final Set<String> completeDigests = new TreeSet<>();
     private final List<String> options;
@@ -66,6 +68,9 @@ public final class KernelProgramRegistry implements AutoCloseable {
             }
             KernelLaunchSpec launch = python ? all.createPythonLaunch(Path.of(program)) : createCommandLaunch(program);
             String name = named.matches() ? named.group(1) : launch.name().replaceFirst("\\.py$", "");
+            if (python) {
+                all.pythonFiles.put(name, Path.of(program));
+            }
             int processes = Runtime.getRuntime().availableProcessors();
             if (all.programs.put(name, new KernelProgram(launch, processes)) != null) {
                 throw new ScenarioException("two --kernel programs have the same name, " + name + "; give one of them"
@@ -171,6 +176,11 @@ public final class KernelProgramRegistry implements AutoCloseable {
     public static boolean isDigestComplete(String name) {
         String digest = findAndStart(name).launchSpec().digest();
         return OPEN.get().completeDigests.contains(digest);
+    }
+
+    /** Returns the file of the program with the given name; empty unless it was given as a Python file. */
+    public static Optional<Path> findPythonFile(String name) {
+        return Optional.ofNullable(OPEN.get()).map(all -> all.pythonFiles.get(name));
     }
 
     /** Returns the values of {@code --kernel} of the running command. */

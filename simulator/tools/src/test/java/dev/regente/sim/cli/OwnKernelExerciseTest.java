@@ -95,15 +95,17 @@ class OwnKernelExerciseTest extends CommandTest {
         assertThat(run(
                         "ids: [0, 5, 9, 2], down: [9], starters: [0]",
                         "--steps",
+                        "--laps=all",
                         "--svg=" + figure,
                         "--record=" + recording))
                 .isZero();
         assertThat(out.toString())
                 .contains(
-                        "0 sends Election candidate=0 hops=1 to 5.",
+                        "0 sends Election to 5.",
                         "5 gets no answer from 9.",
-                        "2 sends Election candidate=5 hops=3 to 0.")
-                .contains("Leader: 5; all running nodes agree.", "Messages: 4 sent");
+                        "2 sends Election to 0.",
+                        "which the laps leave out: 3.")
+                .contains("Leader: 5; all running nodes agree.", "Messages: 7 sent (4 Election, 3 Ack)");
         assertThat(err.toString()).contains("sees the node i as i + 1");
         assertThat(Files.readString(figure)).contains("Lap 1: Election from 0").doesNotContain("Lap 2");
         assertThat(sim("replay", recording)).isZero();
@@ -111,11 +113,33 @@ class OwnKernelExerciseTest extends CommandTest {
     }
 
     @Test
+    void undeclaredRingIsDrawnByRoundsWithAllFields() throws IOException {
+        Path figure = folder.resolve("a.svg");
+        assertThat(run("ids: [1, 5, 2], starters: [1]", "--steps", "--svg=" + figure))
+                .isZero();
+        assertThat(out.toString())
+                .contains("2 sends Election candidate=5 hops=3 to 1.")
+                .doesNotContain("because");
+        assertThat(Files.readString(figure)).contains("Round 1").doesNotContain("Lap");
+    }
+
+    @Test
+    void electWithoutALeaderIsReportedAndWithOneIsReplayed() throws IOException {
+        String recording = folder.resolve("a.run").toString();
+        assertThat(run(
+                        "ids: [0, 5, 2], starters: [0]",
+                        "--set=faults=[{ at: 1ms, elect: 2 }, { at: 9ms, elect: 0 }]",
+                        "--record=" + recording))
+                .isZero();
+        assertThat(out.toString()).containsOnlyOnce("did not happen").contains("node 2 followed no other node");
+        assertThat(sim("replay", recording)).isZero();
+    }
+
+    @Test
     void smallestIdWins() throws IOException {
         assertThat(run("ids: [4, 1, 2], starters: [4], wins: smallest", "--steps"))
                 .isZero();
-        assertThat(out.toString())
-                .contains("2 sends Election candidate=1 hops=3 to 4.", "Leader: 1; all running nodes agree.");
+        assertThat(out.toString()).contains("2 sends Election to 4.", "Leader: 1; all running nodes agree.");
     }
 
     /** In this run, each timeout fired before the acknowledgement that arrived at the same instant. */
