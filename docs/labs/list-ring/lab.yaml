@@ -1,5 +1,6 @@
 title: { en: "A ring with a list, and nodes that crash", pt: "Anel com lista, e nós que caem" }
 kernel: Ring
+ring: true
 tests:
   - name: { en: five nodes follow the highest, pt: cinco nós seguem o maior }
     hint:

@@ -25,7 +25,7 @@ public final class Bully extends AlgorithmKernel<Bully.Message> {
 
     @Override
     protected void begin() {
-        if (setting.starts()) {
+        if (setting.starts() || setting.restarted()) {
             elect();
         }
     }

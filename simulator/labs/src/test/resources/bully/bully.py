@@ -28,7 +28,7 @@ class Bully(Node):
         self.electing = False
 
     def on_start(self) -> None:
-        if self.starts:
+        if self.starts or self.restarted:
             self.elect()
 
     def elect(self) -> None:

@@ -15,7 +15,10 @@ import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
 import dev.regente.labs.check.SuccessorCheck;
 import dev.regente.labs.definition.Lab;
+import dev.regente.labs.node.LabPeers;
 import dev.regente.labs.node.NodeEventPrinter;
+import dev.regente.labs.node.NodeEventPrinter.ShownMessages;
+import dev.regente.labs.node.NodeTrace;
 import dev.regente.labs.node.RealNodeKernelAdapter;
 import dev.regente.labs.project.StudentProject;
 import dev.regente.labs.source.UnusableSubmissionException;
@@ -24,6 +27,7 @@ import dev.regente.sim.algorithm.paper.Sale;
 import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
+import dev.regente.sim.scenario.Units;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -32,6 +36,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +54,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "node",
         header = "Runs your solution as a real node over TCP.",
-        description = "Runs your solution as a real node over TCP, and prints which node leads.",
+        description =
+                "Runs your solution as a real node over TCP, and prints which node leads, and at the end its message totals.",
         footer = {
             "",
             "On one machine: regente lab node --id 1, and --id 2 and --id 3 in two more terminals.",
@@ -57,7 +63,9 @@ import picocli.CommandLine.Parameters;
             "In the lab 'log', each line that you type in the leader's terminal is submitted as a sale."
         })
 final class NodeCommand extends LabCommand.AbstractSubcommand {
-    private static final int MAX_NODES = 64;
+    private static final String CLUSTER = "lab";
+    private static final long MIN_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_TIMEOUT_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final int MAX_SALE_LENGTH = 200;
     /**
      * How long a node waits for its peers before it starts without them. This is long enough for a running peer to
@@ -76,7 +84,7 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
             names = "--id",
             required = true,
             paramLabel = "N",
-            description = "The id of this node, as listed in --peers.")
+            description = "The id of this node, as listed in --peers; ids may start at 0.")
     private int id;
 
     @Option(
@@ -86,6 +94,27 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
             description =
                     "The addresses of all nodes, including this one; use the same list on every node (default: three nodes on this machine, from port 7101).")
     private String peers;
+
+    @Option(
+            names = "--ring",
+            split = ",",
+            paramLabel = "ID",
+            description =
+                    "The order of the ring, like 7,5,3, the same on every node (default: ascending ids, whatever the order of --peers).")
+    private List<Integer> ring = new ArrayList<>();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description =
+                    "The timeout that your solution is given, like 2s; its heartbeat interval changes in proportion (default: as in the lab's first test).")
+    private String timeout;
+
+    @Option(
+            names = "--trace",
+            paramLabel = "FILE",
+            description = "Append a trace to this file, one for each node; regente sim view shows them together.")
+    private Path traceFile;
 
     @Option(
             names = "--bind",
@@ -113,25 +142,33 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
     @Override
     int execute(LocalizedTexts texts, PrintWriter out)
             throws IOException, InterruptedException, UnusableSubmissionException {
-        Map<NodeId, Address> nodes = parsePeers(texts);
-        try (StudentProject student = StudentProject.open(project, texts)) {
+        LabPeers nodes = LabPeers.parse(id, peers, ring, texts);
+        // A data directory belongs to an id, and with a node 0 each label stands for another id.
+        Path dataDirectory = data != null
+                ? data
+                : project.resolve(nodes.countsFromZero() ? ".nodes/from-0" : ".nodes")
+                        .resolve(Integer.toString(id));
+        try (StudentProject student = StudentProject.open(project, texts);
+                NodeTrace trace = new NodeTrace(traceFile, texts)) {
             Lab lab = student.lab();
-            NodeId self = NodeId.of(id);
-            Path dataDirectory = data == null ? project.resolve(".nodes").resolve(Integer.toString(id)) : data;
-            Setting setting = createSetting(lab, List.copyOf(nodes.keySet()), Files.exists(dataDirectory));
+            Scenario.Cluster firstTest = lab.tests()
+                    .get(0)
+                    .scenarioForSeed(1)
+                    .scenario(List.of(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel())))
+                    .cluster();
+            Setting setting = createSetting(firstTest, nodes, Files.exists(dataDirectory), texts);
+            NodeEventPrinter printer = new NodeEventPrinter(nodes, chooseShownMessages(firstTest), texts);
             RealNodeKernelAdapter kernel = new RealNodeKernelAdapter(
                     student.kernels()
                             .createKernel(
                                     lab.successorOnly() ? new SuccessorCheck().restrictToSuccessor(setting) : setting),
                     setting,
                     lab.successorOnly() ? 0 : WAIT_NANOS,
-                    messages);
-            NodeEventPrinter printer = new NodeEventPrinter(self, texts);
-            String cluster = "lab";
-            try (NodeStorage storage = NodeStorage.open(Optional.of(dataDirectory), cluster, self)) {
+                    notice -> printer.onNotice(notice, 0));
+            try (NodeStorage storage = NodeStorage.open(Optional.of(dataDirectory), CLUSTER, nodes.self())) {
                 KernelSetup<Object> setup = new KernelSetup<>(
                         "lab",
-                        kernel,
+                        trace.record(kernel, lab.kernel(), nodes),
                         student.codec(),
                         Map.of(
                                 RealNodeKernelAdapter.STORE,
@@ -139,22 +176,19 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
                         printer,
                         null,
                         null);
-                MeshConfig network = createMeshConfig(cluster, lab, nodes, storage.identity());
-                NodeLoop loop = new NodeLoop(
-                        network,
-                        List.of(setup),
-                        null,
-                        LeaseStoreLink.NONE,
-                        new LoopOwner(printer),
-                        new CallbackThread());
-                try {
-                    loop.listen();
-                } catch (MeshException e) {
-                    loop.abandon();
-                    throw e;
-                }
+                MeshConfig network = createMeshConfig(lab, nodes, storage.identity());
+                NodeLoop loop = listen(network, setup, printer);
                 printer.enqueueLocalizedLine(
                         lab.successorOnly() ? "node-waits-ring" : "node-waits", Integer.toString(id), network.bind());
+                if (nodes.countsFromZero()) {
+                    printer.enqueueLocalizedLine("node-from-zero");
+                }
+                Runnable closeTrace = trace::close;
+                // Ctrl-C is the usual end, and runs no finally block.
+                Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                    printer.printTotals(out);
+                    closeTrace.run();
+                }));
                 loop.start(() -> {});
                 try {
                     if (lab.tests().stream().anyMatch(test -> !test.sales().isEmpty())) {
@@ -163,6 +197,7 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
                     printer.printUntilStopped(out);
                 } finally {
                     loop.stop(() -> {}, 0);
+                    printer.printTotals(out);
                 }
             } catch (StorageException | MeshException e) {
                 throw new IllegalArgumentException(e.getMessage(), e);
@@ -171,61 +206,74 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
         return LabCommand.FAILED;
     }
 
-    /** Parses {@code --peers}. The order of the ring is the order of the node ids. */
-    private Map<NodeId, Address> parsePeers(LocalizedTexts texts) {
-        Map<NodeId, Address> nodes = new TreeMap<>();
-        for (String peer : peers.split(",", -1)) {
-            String[] parts = peer.strip().split("=", 2);
-            if (parts.length < 2
-                    || !parts[0].matches("[1-9][0-9]{0,8}")
-                    || nodes.put(NodeId.of(Integer.parseInt(parts[0])), Address.parse(parts[1])) != null
-                    || nodes.size() > MAX_NODES) {
-                throw new IllegalArgumentException(texts.format("node-peers", peer, MAX_NODES));
-            }
+    private static NodeLoop listen(MeshConfig network, KernelSetup<Object> setup, NodeEventPrinter printer)
+            throws IOException, MeshException {
+        NodeLoop loop = new NodeLoop(
+                network, List.of(setup), null, LeaseStoreLink.NONE, new LoopOwner(printer), new CallbackThread());
+        try {
+            loop.listen();
+        } catch (MeshException e) {
+            loop.abandon();
+            throw e;
         }
-        if (id < 1 || !nodes.containsKey(NodeId.of(id))) {
-            throw new IllegalArgumentException(texts.format("node-id", Integer.toString(id), peers));
-        }
-        return nodes;
+        return loop;
     }
 
-    /**
-     * Creates the kernel configuration of this node, with the timeout and heartbeat interval of the lab's first test.
-     */
-    private Setting createSetting(Lab lab, List<NodeId> nodes, boolean restarted) {
-        Scenario.Cluster times = lab.tests()
-                .get(0)
-                .scenarioForSeed(1)
-                .scenario(List.of(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel())))
-                .cluster();
-        NodeId self = NodeId.of(id);
+    private ShownMessages chooseShownMessages(Scenario.Cluster firstTest) {
+        if (!messages) {
+            return ShownMessages.NONE;
+        }
+        boolean solutionSendsHeartbeats =
+                firstTest.heartbeatNanos() > 0 && !firstTest.detector().oracle();
+        return solutionSendsHeartbeats ? ShownMessages.WITHOUT_HEARTBEATS : ShownMessages.ALL;
+    }
+
+    private Setting createSetting(Scenario.Cluster firstTest, LabPeers nodes, boolean restarted, LocalizedTexts texts) {
+        long timeoutNanos = timeout == null ? firstTest.timeoutNanos() : parseTimeout(texts);
         return new Setting(
-                self,
-                nodes,
-                nodes.indexOf(self),
+                nodes.self(),
+                nodes.ring(),
+                nodes.ring().indexOf(nodes.self()),
                 true,
                 restarted,
                 null,
-                times.timeoutNanos(),
-                times.heartbeatNanos(),
-                times.settings());
+                timeoutNanos,
+                Math.round((double) timeoutNanos / firstTest.timeoutNanos() * firstTest.heartbeatNanos()),
+                firstTest.settings());
+    }
+
+    private long parseTimeout(LocalizedTexts texts) {
+        long nanos;
+        try {
+            nanos = Units.parseNanos(timeout);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(texts.format("node-timeout", timeout), e);
+        }
+        if (nanos < MIN_TIMEOUT_NANOS || nanos > MAX_TIMEOUT_NANOS) {
+            throw new IllegalArgumentException(texts.format("node-timeout", timeout));
+        }
+        return nanos;
     }
 
     /**
      * Returns the network configuration. As in the library, connections to other machines require a key or
      * {@code --insecure}.
      */
-    private MeshConfig createMeshConfig(String cluster, Lab lab, Map<NodeId, Address> nodes, long identity) {
-        Map<NodeId, Address> others = new TreeMap<>(nodes);
-        Address own = others.remove(NodeId.of(id));
+    private MeshConfig createMeshConfig(Lab lab, LabPeers nodes, long identity) {
+        Map<NodeId, Address> others = new TreeMap<>(nodes.addresses());
+        Address own = others.remove(nodes.self());
         return new MeshConfig(
-                cluster,
-                NodeId.of(id),
+                CLUSTER,
+                nodes.self(),
                 bind == null ? own : Address.parse(bind),
                 others,
                 identity,
                 new SecureRandom().nextLong(),
-                Map.of("lab", lab.kernel(), "nodes", nodes.keySet().toString()),
+                Map.of(
+                        "lab",
+                        lab.kernel(),
+                        "nodes",
+                        nodes.labels().relabelText(nodes.ring().toString())),
                 "",
                 List.of(),
                 insecure || key != null,

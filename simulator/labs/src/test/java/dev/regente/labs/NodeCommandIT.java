@@ -2,18 +2,26 @@ package dev.regente.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.sim.view.TraceFile;
+import dev.regente.sim.view.TraceMerger;
 import dev.regente.support.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,16 +54,7 @@ class NodeCommandIT {
     @ParameterizedTest
     @CsvSource({"java, Bully.java", "python, bully.py"})
     void anotherNodeLeadsAfterKill(String language, String file) throws Exception {
-        Programs.require("python3", "apt-get install python3");
-        Path project = directory.resolve("bully");
-        assertThat(new CommandLine(new LabCommand())
-                        .setOut(new PrintWriter(new StringWriter()))
-                        .execute("new", "bully", project.toString(), "--language", language, "--lang", "en"))
-                .isZero();
-        try (Stream<Path> files = Files.walk(project)) {
-            Files.writeString(
-                    files.filter(each -> each.endsWith(file)).findFirst().orElseThrow(), Course.text("/bully/" + file));
-        }
+        Path project = createProject("bully", language, file);
         String peers = LoopbackPorts.peers(3);
         // Bully assumes that each answer comes in time. If node 2 campaigns beside node 3 and stalls, its announcement
         // can be the last that node 1 hears; so node 3 joins when the others have finished.
@@ -74,22 +73,86 @@ class NodeCommandIT {
                 .endsWith("follows node 2"));
     }
 
-    private void start(Path project, String peers, int id) throws IOException {
+    /** This ring has no timeouts and starts when all are connected, so no stall can change its result. */
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java cannot send Ctrl-C there")
+    void tracesOfFiveNodesInBothLanguagesShowTheLossOfTheLeader() throws Exception {
+        List<Path> projects =
+                List.of(createProject("ring", "python", "ring.py"), createProject("ring", "java", "Ring.java"));
+        String peers = LoopbackPorts.peers(5).replace("5=", "0=");
+        for (int id = 0; id < 5; id++) {
+            start(
+                    projects.get(id % 2),
+                    peers,
+                    id,
+                    "--ring=4,1,3,0,2",
+                    "--timeout=300ms",
+                    "--trace=" + directory.resolve(id + ".jsonl"));
+        }
+        await(4, said -> said.contains("2 -> 4 Leader"));
+        awaitFile("4.jsonl", trace -> trace.contains("\"message\":{\"type\":\"Leader\""));
+        kill(4);
+        List<List<TraceFile>> traces = new ArrayList<>(List.of(TraceFile.readAll(directory.resolve("4.jsonl"))));
+        for (int id = 0; id < 4; id++) {
+            await(id, said -> said.contains("node 4 is disconnected"));
+        }
+        for (int id = 0; id < 4; id++) {
+            nodes.get(id).destroy();
+            nodes.remove(id).waitFor();
+            assertThat(Files.readString(directory.resolve(id + ".log")))
+                    .containsPattern("messages of node " + id + ": sent \\d+ \\(\\d+ Election.*; received \\d+")
+                    .doesNotContain("node 5");
+            traces.add(TraceFile.readAll(directory.resolve(id + ".jsonl")));
+            traces.get(id + 1).get(0).head().put("wallMillis", id * 3_600_000L);
+        }
+        assertThat(Files.readString(directory.resolve("3.log"))).contains("3 -> 0 Election");
+        TraceFile merged = TraceMerger.mergeTraces(traces);
+        assertThat(merged.head().path("nodes")).hasToString("[4,1,3,0,2]");
+        assertThat(merged.events())
+                .anyMatch(event -> event.path("node").asInt() == 4
+                        && event.path("kind").asText().equals("crashed"));
+        List<String> sent = new ArrayList<>();
+        for (JsonNode event : merged.events()) {
+            if (event.has("message")) {
+                assertThat(sent).contains(event.at("/message/id").asText());
+            }
+            sent.addAll(event.path("sent").findValuesAsText("id"));
+        }
+        assertThat(sent).hasSize(16);
+    }
+
+    private Path createProject(String lab, String language, String file) throws IOException {
+        Programs.require("python3", "apt-get install python3");
+        Path project = directory.resolve(language);
+        assertThat(new CommandLine(new LabCommand())
+                        .setOut(new PrintWriter(new StringWriter()))
+                        .execute("new", lab, project.toString(), "--language", language, "--lang", "en"))
+                .isZero();
+        try (Stream<Path> files = Files.walk(project)) {
+            Files.writeString(
+                    files.filter(each -> each.endsWith(file)).findFirst().orElseThrow(),
+                    Course.text("/" + lab + "/" + file));
+        }
+        return project;
+    }
+
+    private void start(Path project, String peers, int id, String... options) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Launcher.class.getName(),
+                "node",
+                project.toString(),
+                "--id=" + id,
+                "--peers=" + peers,
+                "--messages",
+                "--lang=en"));
+        command.addAll(List.of(options));
         nodes.put(
                 id,
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Launcher.class.getName(),
-                                "node",
-                                project.toString(),
-                                "--id=" + id,
-                                "--peers=" + peers,
-                                "--messages",
-                                "--lang=en")
+                new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve(id + ".log").toFile())
                         .start());
@@ -114,8 +177,12 @@ class NodeCommandIT {
 
     /** Waits for a node's output, and returns it. The timeout of the test ends a wait that hangs. */
     private String await(int id, Predicate<String> condition) throws Exception {
+        return awaitFile(id + ".log", condition);
+    }
+
+    private String awaitFile(String name, Predicate<String> condition) throws Exception {
         while (true) {
-            String said = Files.readString(directory.resolve(id + ".log"));
+            String said = Files.readString(directory.resolve(name));
             if (condition.test(said)) {
                 return said;
             }

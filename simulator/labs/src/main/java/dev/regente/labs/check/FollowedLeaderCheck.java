@@ -65,7 +65,10 @@ public final class FollowedLeaderCheck implements Checker {
 
     private final Map<NodeId, View> views = new TreeMap<>();
     private final Set<NodeId> elected = new TreeSet<>();
+    /** The first node that was followed, and the node that followed it. */
     private NodeId winner;
+
+    private NodeId firstFollower;
 
     public FollowedLeaderCheck(Rule rule, Scenario.Cluster cluster) {
         this.rule = rule;
@@ -145,10 +148,17 @@ public final class FollowedLeaderCheck implements Checker {
         if (rule == Rule.LEADER) {
             return elected.contains(leader) ? null : follows + ", which has not been elected";
         } else if (rule == Rule.WINNER) {
-            winner = winner == null ? leader : winner;
-            return leader.equals(winner)
-                    ? null
-                    : follows + ", but node " + winner.number() + " had already won the election";
+            if (winner == null) {
+                winner = leader;
+                firstFollower = node;
+            }
+            if (leader.equals(winner)) {
+                return null;
+            }
+            return elected.contains(winner)
+                    ? follows + ", but node " + winner.number() + " had already won the election"
+                    : follows + ", but node " + firstFollower.number() + " has followed node " + winner.number()
+                            + ", which has not won; follow a node only after it has won";
         } else if (!leader.equals(node) && isAbsentBeyondGracePeriod(view, leader, now)) {
             return follows + (rule == Rule.HEARD ? ", from which it receives no messages" : ", which it suspects");
         } else if (node.compareTo(leader) > 0) {

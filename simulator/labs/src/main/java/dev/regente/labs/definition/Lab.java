@@ -48,7 +48,7 @@ public record Lab(
      */
     private static final long FIRST_FIXED_SEED = MAX_RUNS + 1;
 
-    private static final Set<String> KEYS = Set.of("title", "kernel", "knows", "follows", "tests");
+    private static final Set<String> KEYS = Set.of("title", "kernel", "ring", "knows", "follows", "tests");
     private static final int MAX_STATES = 1_000_000;
     private static final Set<String> TEST_KEYS = Set.of(
             "name",
@@ -269,6 +269,8 @@ public record Lab(
                     location + ": kernel must be the name of the class that students write, such as Ring, not \""
                             + kernel + "\"");
         }
+        // Only sim run uses this key, to draw a solution by laps.
+        requireOneOf(location, "ring", root.path("ring").asText("false"), "true", "false");
         String knows = root.path("knows").asText("all");
         String follows = requireOneOf(
                 location, "follows", root.path("follows").asText("any"), "any", "leader", "winner", "heard", "trusted");

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -193,7 +194,9 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
     /** Returns the reason why a run failed, or null if it passed. */
     private static String findFailure(Lab.Test test, ScenarioRun.Outcome outcome, World world, LeaderView view) {
         if (!outcome.held()) {
-            return outcome.firstFailure();
+            String failure = outcome.firstFailure();
+            boolean tooManyMessages = failure.startsWith("not messages(any ") || failure.startsWith("event-limit ");
+            return tooManyMessages ? failure + describeRepetition(outcome) : failure;
         }
         Object leader = outcome.report().get("finalLeader");
         if (test.leader() != Lab.ExpectedLeader.NOT_ASKED && leader == null) {
@@ -213,7 +216,8 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         }
         long sent = RunReport.countMessages(outcome, Traffic.Count::sent, Purpose.ELECTION, Purpose.ANNOUNCE);
         if (test.messages() >= 0 && sent > test.messages()) {
-            return "messages: " + sent + " were sent, but the limit is " + test.messages();
+            return "messages: " + sent + " were sent, but the limit is " + test.messages()
+                    + describeRepetition(outcome);
         }
         // The simulator records a random choice under these labels when a kernel starts a timer with a range or calls
         // host.choose.
@@ -224,6 +228,19 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
                     + " maximum delay, or draw the delay with choose(label, n)";
         }
         return null;
+    }
+
+    /** Names the message that was sent most often, and says so if the lab needs no heartbeats from the solution. */
+    private static String describeRepetition(ScenarioRun.Outcome outcome) {
+        String advice = outcome.scenario().cluster().detector().oracle()
+                ? "; if that is a heartbeat, remove it: this lab's host sends the heartbeats and reports linkDown (on_link_down in Python), and the lab detector teaches them"
+                : "";
+        return outcome.traffic().byType().entrySet().stream()
+                .filter(type -> type.getValue().sent() > 1)
+                .max(Comparator.comparingLong(type -> type.getValue().sent()))
+                .map(type -> "; the most frequent message is " + type.getKey() + " ("
+                        + type.getValue().sent() + " in the whole run)" + advice)
+                .orElse("");
     }
 
     private static String explainMissingLeader(World world, LeaderView view) {

@@ -15,6 +15,8 @@ import java.io.PrintWriter;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -26,14 +28,29 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
     private static final int MAX_LINES = 10_000;
 
+    /** Which messages get a line of their own. The totals have all. */
+    public enum ShownMessages {
+        NONE,
+        WITHOUT_HEARTBEATS,
+        ALL
+    }
+
     private record Line(String text, boolean last) {}
 
     private final BlockingQueue<Line> lines = new LinkedBlockingQueue<>();
     private final NodeId self;
     private final LocalizedTexts texts;
 
-    public NodeEventPrinter(NodeId self, LocalizedTexts texts) {
-        this.self = self;
+    private final LabPeers peers;
+    private final ShownMessages shown;
+    private final MessageTotals sent = new MessageTotals();
+    private final MessageTotals received = new MessageTotals();
+    private boolean totalsPrinted;
+
+    public NodeEventPrinter(LabPeers peers, ShownMessages shown, LocalizedTexts texts) {
+        this.self = peers.self();
+        this.peers = peers;
+        this.shown = shown;
         this.texts = texts;
     }
 
@@ -67,27 +84,27 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
         }
     }
 
-    /**
-     * Enqueues a line for a message that the node has sent or received. Routine messages, such as heartbeats, are left
-     * out.
-     */
+    /** Counts a message that the node has sent or received, and enqueues a line if it is shown. */
     private void reportMessage(RealNodeKernelAdapter.MessageSeen passed) {
         Object message = passed.message();
-        String type = message instanceof CountedMessage counted
-                ? counted.type()
-                : message.getClass().getSimpleName();
+        String type = StudentMessageCodec.typeOf(message);
+        (passed.from().equals(self) ? sent : received).count(type);
         boolean isLiveness =
                 message instanceof CountedMessage counted && counted.purpose() == CountedMessage.Purpose.LIVENESS;
-        if (!isLiveness && !MessageLabel.isRoutine(type)) {
+        if (shown == ShownMessages.ALL
+                || (shown == ShownMessages.WITHOUT_HEARTBEATS && !isLiveness && !MessageLabel.isRoutine(type))) {
+            String text = Trace.content(type, message);
+            if (peers.countsFromZero()) {
+                text = peers.labels().relabelText(MessageLabel.omitPlainNumbers(type, text));
+            }
             enqueue(
-                    formatId(passed.from()) + " -> " + formatId(passed.to()) + " "
-                            + MessageLabel.of(type, Trace.content(type, message)),
+                    formatId(passed.from()) + " -> " + formatId(passed.to()) + " " + MessageLabel.of(type, text),
                     false);
         }
     }
 
-    private static String formatId(NodeId node) {
-        return node == null ? "" : Integer.toString(node.number());
+    private String formatId(NodeId node) {
+        return node == null ? "" : Integer.toString(peers.labels().labelOf(node));
     }
 
     /**
@@ -99,7 +116,7 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
         if (explanation.key().equals("prints") && !explanation.details().isEmpty()) {
             enqueue(explanation.details().get(0).value(), false);
         } else if (explanation.key().equals("unknown-message")) {
-            enqueue(explanation.toString(), false);
+            enqueue(peers.labels().relabelText(explanation.toString()), false);
         }
     }
 
@@ -112,15 +129,24 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
      * Enqueues the line that says why the node has failed. {@link #printUntilStopped} returns after printing this line.
      */
     public void enqueueFailureLine(String reason) {
-        enqueue(texts.format("node-stops", formatId(self), texts.translate(reason)), true);
+        enqueue(
+                texts.format(
+                        "node-stops",
+                        formatId(self),
+                        texts.translate(peers.labels().relabelText(reason))),
+                true);
     }
 
     private void enqueue(String text, boolean last) {
         if (last || lines.size() < MAX_LINES) {
-            // The text may come from another machine, so control characters are replaced.
-            String printable = TerminalText.replaceUnsafe(text, " ");
-            lines.add(new Line(TIME.format(LocalTime.now(ZoneId.systemDefault())) + "  " + printable, last));
+            lines.add(createLine(text, last));
         }
+    }
+
+    private static Line createLine(String text, boolean last) {
+        // The text may come from another machine, so control characters are replaced.
+        String printable = TerminalText.replaceUnsafe(text, " ");
+        return new Line(TIME.format(LocalTime.now(ZoneId.systemDefault())) + "  " + printable, last);
     }
 
     /** Prints the queued lines, and blocks until the node fails. */
@@ -128,8 +154,23 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
         Line line;
         do {
             line = lines.take();
+            print(line, out);
+        } while (!line.last());
+    }
+
+    /** Prints the lines that are still queued, and then the message totals. Nothing is printed after that. */
+    public synchronized void printTotals(PrintWriter out) {
+        List<Line> rest = new ArrayList<>();
+        lines.drainTo(rest);
+        rest.add(createLine(texts.format("node-totals", formatId(self), sent.describe(), received.describe()), true));
+        rest.forEach(line -> print(line, out));
+        totalsPrinted = true;
+    }
+
+    private synchronized void print(Line line, PrintWriter out) {
+        if (!totalsPrinted) {
             out.println(line.text());
             out.flush();
-        } while (!line.last());
+        }
     }
 }

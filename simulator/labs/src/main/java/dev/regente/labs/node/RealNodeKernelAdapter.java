@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Adapts a student's {@linkplain Kernel kernel} to a real node that communicates over TCP. Most labs assume, as in the
@@ -36,10 +37,10 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
     /** Published when the student's kernel starts. */
     record KernelStarted() implements Notice {}
 
-    /** Published when a connection with a peer opens or closes. */
+    /** Reported when a connection with a peer opens or closes. */
     record Connected(NodeId peer, boolean up) implements Notice {}
 
-    /** Published for each message that the student's kernel sends or receives, if {@code showsMessages} is set. */
+    /** Reported for each message that the student's kernel sends or receives. */
     record MessageSeen(NodeId from, NodeId to, Object message) implements Notice {}
 
     /** Published when the student's kernel has thrown an exception. That kernel receives no further events. */
@@ -48,7 +49,7 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
     private final Kernel<Object> student;
     private final Setting setting;
     private final long waitNanos;
-    private final boolean showsMessages;
+    private final Consumer<Notice> traffic;
     private final Set<NodeId> connected = new TreeSet<>();
     private final List<Event<Object>> bufferedEvents = new ArrayList<>();
     private boolean kernelStarted;
@@ -59,11 +60,12 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
      *
      * @param waitNanos how long to wait for missing peers before starting the student's kernel, or 0 to wait until all
      *     peers have connected
-     * @param showsMessages whether to publish {@link MessageSeen} for each message
+     * @param traffic receives {@link Connected} and {@link MessageSeen}. They are not published, because a trace would
+     *     then have each connection and message twice
      */
     @SuppressWarnings("unchecked") // the kernel receives only messages that its own codec has decoded
-    public RealNodeKernelAdapter(Kernel<?> student, Setting setting, long waitNanos, boolean showsMessages) {
-        this.showsMessages = showsMessages;
+    public RealNodeKernelAdapter(Kernel<?> student, Setting setting, long waitNanos, Consumer<Notice> traffic) {
+        this.traffic = traffic;
         this.student = (Kernel<Object>) student;
         this.setting = setting;
         this.waitNanos = waitNanos;
@@ -72,9 +74,9 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
     @Override
     public void on(Event<Object> event, Host<Object> host) {
         if (event instanceof Event.LinkUp<Object> up && connected.add(up.peer())) {
-            host.publish(new Connected(up.peer(), true));
+            traffic.accept(new Connected(up.peer(), true));
         } else if (event instanceof Event.LinkDown<Object> down && connected.remove(down.peer())) {
-            host.publish(new Connected(down.peer(), false));
+            traffic.accept(new Connected(down.peer(), false));
         }
         if (kernelStarted) {
             deliver(event, host);
@@ -100,8 +102,8 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
     private void deliver(Event<Object> event, Host<Object> host) {
         try {
             if (!failed) {
-                if (showsMessages && event instanceof Event.Received<Object> received) {
-                    host.publish(new MessageSeen(received.from(), setting.self(), received.message()));
+                if (event instanceof Event.Received<Object> received) {
+                    traffic.accept(new MessageSeen(received.from(), setting.self(), received.message()));
                 }
                 student.on(event, new StudentHost(host));
             }
@@ -121,9 +123,14 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
         return new Restored(stores, journal.copy());
     }
 
+    /** Returns the state of the student's kernel, for a trace. Tracing must not stop a node whose state cannot be saved. */
     @Override
     public Value save() {
-        throw new UnsupportedOperationException("save() is supported only in the simulator, not on a real node");
+        try {
+            return kernelStarted && !failed ? student.save() : Value.rec("");
+        } catch (StudentException e) {
+            return Value.rec("").with("not saved", e.toString());
+        }
     }
 
     @Override
@@ -155,9 +162,7 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
                         setting.self() + " sends " + message + " to " + to + ", which does not exist");
             }
             host.send(to, message);
-            if (showsMessages) {
-                host.publish(new MessageSeen(setting.self(), to, message));
-            }
+            traffic.accept(new MessageSeen(setting.self(), to, message));
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.regente.labs.node;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.Value;
+import dev.regente.sim.algorithm.paper.CountedMessage;
 import dev.regente.sim.process.JsonMessage;
 import dev.regente.sim.process.JsonValues;
 import dev.regente.sim.process.RecordValueConverter;
@@ -23,6 +24,12 @@ public record StudentMessageCodec(Function<Value, Object> reader) implements Mes
     public static StudentMessageCodec forJava(List<Class<?>> classes) {
         RecordValueConverter records = new RecordValueConverter(classes);
         return new StudentMessageCodec(value -> records.fromValue(value, Object.class));
+    }
+
+    static String typeOf(Object message) {
+        return message instanceof CountedMessage counted
+                ? counted.type()
+                : message.getClass().getSimpleName();
     }
 
     @Override

@@ -1,0 +1,53 @@
+package dev.regente.labs.node;
+
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.observe.TraceLog;
+import dev.regente.election.recording.RecordingKernel;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.sim.trace.TraceRelabeler;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Writes the trace of a lab's node as {@code regente node} does, for {@code sim view}. */
+public final class NodeTrace implements AutoCloseable {
+    private static final long FILE_BYTES = 20_000_000;
+    private static final int OLDER_FILES = 2;
+
+    private final TraceLog log;
+
+    /** Opens the file, or records nothing if it is null. */
+    public NodeTrace(Path file, LocalizedTexts texts) {
+        try {
+            log = file == null ? null : TraceLog.open(file, FILE_BYTES, OLDER_FILES);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(texts.format("node-trace", file, e.getMessage()), e);
+        }
+    }
+
+    /** Returns the kernel to run in place of the given one; {@code className} is the class that the lab asks for. */
+    public Kernel<Object> record(Kernel<Object> kernel, String className, LabPeers peers) {
+        if (log == null) {
+            return kernel;
+        }
+        RecordingKernel.Subject subject = new RecordingKernel.Subject(
+                className,
+                peers.self().number(),
+                peers.ring().stream().map(NodeId::number).toList(),
+                "lab",
+                "class:" + className,
+                "");
+        return new RecordingKernel<>(
+                kernel,
+                subject,
+                StudentMessageCodec::typeOf,
+                line -> log.accept(TraceRelabeler.relabel(line, peers.labels(), true)));
+    }
+
+    @Override
+    public void close() {
+        if (log != null) {
+            log.close();
+        }
+    }
+}
