@@ -11,9 +11,12 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.runtime.KernelHost;
 import dev.regente.election.runtime.KernelSetup;
 import dev.regente.election.runtime.NodeLoop;
+import dev.regente.election.storage.Journal;
 import dev.regente.election.storage.NodeStorage;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.storage.Store;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -150,6 +153,18 @@ public final class Attachment<M> {
     public Attachment<M> whenReturnedFromCopy(LongFunction<Ask> request) {
         returnedFromCopy = Objects.requireNonNull(request, "request");
         return this;
+    }
+
+    /**
+     * Estimates the heap that a start needs to restore a store that keeps all records. It reads the store's file without
+     * loading the records, and assumes that each has a few fields.
+     *
+     * @param data the node's data directory
+     * @param name the name of the attachment
+     * @throws IOException if the store does not exist or cannot be read
+     */
+    public static long estimateHeapBytes(Path data, String name, String store) throws IOException {
+        return Journal.measure(data.resolve(name + "-" + store + ".journal")).estimateHeapBytes();
     }
 
     /** Sets the listener, which gets every notice of the kernel, in order, on the callback thread. */

@@ -43,6 +43,33 @@ public final class Journal extends StoreFile {
         this.isSnapshot = isSnapshot;
     }
 
+    /** The number of records in a journal, and their size without headers and padding. */
+    public record Size(long records, long bytes) {
+        /** The memory that a decoded record of a few fields takes in addition to its bytes in the file. */
+        private static final int RECORD_OVERHEAD_BYTES = 450;
+
+        public long estimateHeapBytes() {
+            return bytes + records * RECORD_OVERHEAD_BYTES;
+        }
+    }
+
+    /** Measures a journal by its batch headers, up to the first invalid one, without loading any record. */
+    public static Size measure(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            Size size = new Size(0, 0);
+            long position = JournalBatch.SECTOR;
+            while (true) {
+                JournalBatch.Header header =
+                        JournalBatch.decodeHeader(FileBytes.read(channel, position, JournalBatch.SECTOR));
+                if (header == null || header.length() < 0) {
+                    return size;
+                }
+                size = new Size(size.records() + header.count(), size.bytes() + header.length());
+                position += header.paddedLength();
+            }
+        }
+    }
+
     /** Creates an empty journal, durable on return. */
     static void create(Path file) throws StorageException {
         try {

@@ -76,6 +76,8 @@ final class DatabaseFile {
                 // Sales change the same pages again and again. Infrequent checkpoints write each page only once for
                 // many transactions.
                 statement.execute("PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
+                // A long report delays checkpoints. Without a limit, the file would keep its largest size.
+                statement.execute("PRAGMA journal_size_limit = " + 2 * CHECKPOINT_PAGES * 4096);
                 // A large cache keeps changed pages in memory. That helps because each sale changes four indexes, and
                 // because the changes of a rejected batch of sales have to be rolled back.
                 statement.execute("PRAGMA cache_size = -" + CACHE_KIB);

@@ -17,6 +17,7 @@ import dev.regente.sales.domain.Decision;
 import dev.regente.sales.replica.Position;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
+import dev.regente.sales.replica.ReplicaLog;
 import dev.regente.sales.replica.ReplicaMessage;
 import dev.regente.sales.replica.ReplicaNotice;
 import dev.regente.sales.replica.ReplicaRequest;
@@ -66,8 +67,8 @@ public class ReplicatedLog extends AbstractSalesLog {
      * The configuration of the replica, and the thresholds at which the log is compacted. The threshold that is reached
      * first applies.
      *
-     * @param compactAfterBytes the size of the new entries after which the log is compacted
-     * @param compactAfterEntries the number of new entries after which the log is compacted
+     * @param compactAfterBytes the size of the entries at which the log is compacted
+     * @param compactAfterEntries the number of entries at which the log is compacted
      */
     public record Settings(ReplicaConfig replica, long compactAfterBytes, long compactAfterEntries) {
         /** The defaults for a local network, which keep the log on disk at a few tens of megabytes. */
@@ -75,7 +76,7 @@ public class ReplicatedLog extends AbstractSalesLog {
     }
 
     private final SalesDatabase database;
-    private final Settings settings;
+
     private final boolean knownDisk;
     private final Consumer<String> onFailure;
     private final Attachment<ReplicaMessage> replica;
@@ -93,8 +94,14 @@ public class ReplicatedLog extends AbstractSalesLog {
     /** Bytes of entries committed since this process began. */
     private volatile long committedBytes;
 
-    private long bytesAtCompaction;
-    private long entriesSinceCompaction;
+    private final CompactionTrigger compaction;
+
+    /** The replica's entries; used on the event loop only. */
+    private final ReplicaLog entries;
+
+    /** Whether the log may be longer than {@link #compaction} knows: at the start, and after a peer's catch-up. */
+    private volatile boolean needsMeasuring = true;
+
     private volatile long lastIndex;
     private long reportedIndex;
     /** The fencing token under which this node accepts requests as the coordinator, or 0 if it accepts none. */
@@ -124,19 +131,21 @@ public class ReplicatedLog extends AbstractSalesLog {
             Consumer<String> onFailure) {
         super(config, listener);
         this.database = database;
-        this.settings = settings;
+        this.compaction = new CompactionTrigger(settings.compactAfterEntries(), settings.compactAfterBytes());
         this.directory = directory;
         this.knownDisk = knownDisk;
         this.onFailure = onFailure;
         this.lastIndex = database.appliedIndex();
         this.indexAtStart = lastIndex;
-        this.replica = ReplicaWiring.createAttachment(new ReplicaKernel(
-                        config.roster(),
-                        self,
-                        settings.replica(),
-                        database.appliedIndex(),
-                        database.installedSnapshotPosition(),
-                        knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS))
+        ReplicaKernel kernel = new ReplicaKernel(
+                config.roster(),
+                self,
+                settings.replica(),
+                database.appliedIndex(),
+                database.installedSnapshotPosition(),
+                knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS);
+        this.entries = kernel.log();
+        this.replica = ReplicaWiring.createAttachment(kernel)
                 .tap(this::tryProcessOnEventLoop)
                 .listener(this::onReplicaNotice);
         this.requests = new PendingRequests<>(request -> sendToKernel(replica, request));
@@ -174,7 +183,7 @@ public class ReplicatedLog extends AbstractSalesLog {
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
     public void onElectionStarted() {
         scheduler.scheduleWithFixedDelay(
-                DaemonThreads.withFailureReporting(this::expireRequestsAndReportLogEnd),
+                DaemonThreads.withFailureReporting(this::runPeriodicChecks),
                 CHECK_MILLIS,
                 CHECK_MILLIS,
                 TimeUnit.MILLISECONDS);
@@ -183,9 +192,11 @@ public class ReplicatedLog extends AbstractSalesLog {
         }
     }
 
-    /** Fails requests that have waited too long, and reports this node's last log index to the other nodes. */
-    private void expireRequestsAndReportLogEnd() {
+    /** Fails requests that have waited too long, frees disk space, and reports the last log index to the peers. */
+    private void runPeriodicChecks() {
         requests.failExpiredRequests();
+        snapshots.deleteUnusedFiles(System.nanoTime(), () -> needsMeasuring = true);
+        compactIfDue();
         long last = lastIndex;
         if (last != reportedIndex && reportLogEnd(last)) {
             reportedIndex = last;
@@ -293,6 +304,13 @@ public class ReplicatedLog extends AbstractSalesLog {
      * {@link #onReplicaNotice} on the listener thread.
      */
     private boolean tryProcessOnEventLoop(Notice notice) {
+        if (notice instanceof ReplicaNotice.Compacted) {
+            compaction.measureAfterCompaction(entries);
+        } else if (needsMeasuring) {
+            // A replica that has a log publishes its term as soon as it has loaded the log.
+            needsMeasuring = false;
+            compaction.measure(entries);
+        }
         boolean passedOn = notice instanceof ReplicaNotice.Committed
                 || notice instanceof ReplicaNotice.ReadConfirmed
                 || notice instanceof ReplicaNotice.Serving
@@ -309,7 +327,8 @@ public class ReplicatedLog extends AbstractSalesLog {
             applier.submit(
                     new SalesDatabase.CommittedEntry(committed.index(), committed.term(), committed.payload()),
                     committed.ownRequest());
-            compactIfDue(committed);
+            countEntry(committed);
+            compactIfDue();
         } else if (notice instanceof ReplicaNotice.ReadConfirmed read) {
             // All entries up to the read's index are already queued, so they are applied before the read completes.
             applier.runInOrder(() -> requests.complete(read.request(), null));
@@ -437,18 +456,16 @@ public class ReplicatedLog extends AbstractSalesLog {
 
     // ---- compaction and snapshots
 
-    /**
-     * Counts a committed entry. Once enough new entries have been committed, syncs the database to disk and then
-     * compacts the log.
-     */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes the field
-    private void compactIfDue(ReplicaNotice.Committed committed) {
-        committedBytes += committed.payload().length() + ENTRY_BYTES;
-        entriesSinceCompaction++;
-        if (committedBytes - bytesAtCompaction >= settings.compactAfterBytes()
-                || entriesSinceCompaction >= settings.compactAfterEntries()) {
-            bytesAtCompaction = committedBytes;
-            entriesSinceCompaction = 0;
+    private void countEntry(ReplicaNotice.Committed committed) {
+        int bytes = committed.payload().length() + ENTRY_BYTES;
+        committedBytes += bytes;
+        compaction.addEntry(bytes);
+    }
+
+    /** Syncs the database to disk and then compacts the log, if the log has reached a threshold. */
+    private void compactIfDue() {
+        if (compaction.resetIfDue()) {
             // This is queued behind the committed entries, so that the database has applied them first.
             applier.runInOrder(() -> snapshots.syncDatabaseForCompaction(
                     upTo -> sendToKernel(replica, () -> new ReplicaRequest.Compact(upTo))));

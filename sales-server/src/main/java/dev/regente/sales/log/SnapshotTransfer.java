@@ -13,6 +13,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -33,6 +35,9 @@ final class SnapshotTransfer implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(SnapshotTransfer.class).onAllThreads();
     private static final int PART_BYTES = 256 * 1024;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A download without a request for this time was abandoned. A node that needs a chunk asks each second. */
+    static final long ABANDONED_NANOS = TimeUnit.MINUTES.toNanos(1);
     /**
      * The maximum number of queued tasks. Further tasks are dropped, which is safe because peers repeat their requests.
      */
@@ -45,6 +50,7 @@ final class SnapshotTransfer implements AutoCloseable {
     private final BiConsumer<NodeId, PeerMessage> sender;
     private final Consumer<Path> onComplete;
     private final SnapshotDownloadTracker receivers;
+    private final ToLongFunction<NodeId> logEnds;
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             1,
             1,
@@ -56,6 +62,12 @@ final class SnapshotTransfer implements AutoCloseable {
 
     /** The log position of the snapshot that this node offers to its peers; empty if there is none. */
     private Optional<Position> outgoing = Optional.empty();
+
+    /** When a node was last sent a chunk, and whether that was the last chunk. */
+    private record Download(long sentAtNanos, boolean isComplete) {}
+
+    /** The nodes that may still need the offered snapshot. */
+    private final Map<NodeId, Download> downloads = new HashMap<>();
 
     private NodeId source;
     private long minimumIndex;
@@ -88,9 +100,9 @@ final class SnapshotTransfer implements AutoCloseable {
         this.incomingFile = directory.resolve("copy-to-take.db");
         this.self = self;
         this.sender = sender;
+        this.logEnds = logEnds;
         this.onComplete = onComplete;
-        this.receivers =
-                new SnapshotDownloadTracker(keptBytes, appendedBytes, logEnds, () -> outgoing = Optional.empty());
+        this.receivers = new SnapshotDownloadTracker(keptBytes, appendedBytes, logEnds, this::deleteOutgoing);
         deleteSnapshotFile(outgoingFile);
         deleteSnapshotFile(incomingFile);
     }
@@ -117,6 +129,34 @@ final class SnapshotTransfer implements AutoCloseable {
             } catch (DatabaseException e) {
                 LOG.error("{}", e.getMessage());
             }
+        });
+    }
+
+    /**
+     * Deletes, in the background, an abandoned download, and the offered snapshot once each node that asked for it has
+     * installed it or given up.
+     *
+     * @param onOfferEnded called after the offered snapshot was deleted
+     */
+    void deleteUnusedFiles(long nowNanos, Runnable onOfferEnded) {
+        if (!executor.getQueue().isEmpty()) {
+            // The caller repeats this call, which must not fill the queue while a snapshot is being written.
+            return;
+        }
+        executeOrDrop(() -> {
+            if (source != null && !complete && nowNanos - requestedAtNanos > ABANDONED_NANOS) {
+                resetDownload();
+            }
+            outgoing.ifPresent(end -> {
+                downloads
+                        .entrySet()
+                        .removeIf(each -> nowNanos - each.getValue().sentAtNanos() > ABANDONED_NANOS
+                                || (each.getValue().isComplete() && logEnds.applyAsLong(each.getKey()) >= end.index()));
+                if (downloads.isEmpty()) {
+                    deleteOutgoing();
+                    onOfferEnded.run();
+                }
+            });
         });
     }
 
@@ -234,7 +274,7 @@ final class SnapshotTransfer implements AutoCloseable {
                 sendPart(from, wanted);
             } catch (IOException | DatabaseException e) {
                 LOG.error("Cannot send a snapshot to {}: {}", from, e.getMessage());
-                outgoing = Optional.empty();
+                deleteOutgoing();
                 receivers.remove(from);
             }
         });
@@ -271,11 +311,19 @@ final class SnapshotTransfer implements AutoCloseable {
             }
             sender.accept(
                     to, new PeerMessage.SnapshotPart(outgoing.get().index(), offset, total, Value.of(bytes.array())));
-            if (offset + bytes.capacity() >= total) {
-                // The file is kept in case the last chunk is lost. The next snapshot replaces it.
+            boolean isLast = offset + bytes.capacity() >= total;
+            downloads.put(to, new Download(System.nanoTime(), isLast));
+            if (isLast) {
+                // The file is kept for now, in case the last chunk is lost.
                 LOG.info("Sent a snapshot to {} ({} bytes)", to, total);
             }
         }
+    }
+
+    private void deleteOutgoing() {
+        outgoing = Optional.empty();
+        downloads.clear();
+        deleteSnapshotFile(outgoingFile);
     }
 
     private static void deleteSnapshotFile(Path file) {

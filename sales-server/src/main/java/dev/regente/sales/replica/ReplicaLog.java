@@ -386,7 +386,8 @@ public final class ReplicaLog {
                         .with("entries", Value.seq(entries, Entry::toValue))));
     }
 
-    long sizeBytes() {
+    /** Returns the approximate size of the entries. */
+    public long sizeBytes() {
         return bytes;
     }
 

@@ -123,6 +123,9 @@ public final class SalesNode implements AutoCloseable {
      */
     static SalesNode start(NodeSettings settings) throws StartException {
         Election election = settings.createElectionBuilder().build();
+        if (settings.store == null) {
+            LogHeapCheck.check(settings.data, Runtime.getRuntime().maxMemory());
+        }
         if (!settings.skipWarmUp && !WARMED_UP.getAndSet(true)) {
             checkBeforeWarmUp(settings, election);
             LOG.info(

@@ -1,18 +1,22 @@
 package dev.regente.sales.log;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
 import dev.regente.sales.database.SalesDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +85,27 @@ class SnapshotTransferTest {
                 wanted = sent.poll(100, TimeUnit.MILLISECONDS);
             }
             assertInstanceOf(PeerMessage.SnapshotPartRequest.class, wanted);
+        }
+    }
+
+    @Test
+    void snapshotIsKeptDuringADownloadAndDeletedWhenThatIsAbandoned() throws Exception {
+        try (SalesDatabase one = SalesDatabase.open(directory.resolve("one.db"), "n1");
+                SnapshotTransfer giver = transfer(one, "n1")) {
+            one.apply(List.of(new SalesDatabase.CommittedEntry(1, 1, Value.of(new byte[0]))));
+            AtomicInteger deleted = new AtomicInteger();
+            long began = System.nanoTime();
+            for (int i = 0; i < 2; i++) {
+                giver.deleteUnusedFiles(began, deleted::incrementAndGet);
+                giver.onPartRequested(SOURCE, new PeerMessage.SnapshotPartRequest(0, 0, 0));
+                next(PeerMessage.SnapshotPart.class);
+            }
+            assertThat(deleted).hasValue(0);
+
+            CountDownLatch ended = new CountDownLatch(1);
+            giver.deleteUnusedFiles(System.nanoTime() + 10 * SnapshotTransfer.ABANDONED_NANOS, ended::countDown);
+            assertThat(ended.await(5, TimeUnit.MINUTES)).isTrue();
+            assertThat(directory.resolve("n1")).isEmptyDirectory();
         }
     }
 }
