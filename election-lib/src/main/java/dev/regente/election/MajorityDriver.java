@@ -17,6 +17,7 @@ import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.protocol.History;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.Mesh;
@@ -131,7 +132,14 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     }
 
     boolean wasRemoved() {
-        return changed != null && changed.history().removed().contains(config.self());
+        if (changed == null || changed.member(config.self()).isPresent()) {
+            return false;
+        }
+        // A full history may have dropped this node, but its own disk still knows that it had a vote.
+        List<NodeId> removed = changed.history().removed();
+        TermRecord.Disk disk = kernel.termRecord().disk();
+        return removed.contains(config.self())
+                || (removed.size() == History.MOST_REMOVED && (disk.admitted() || disk.returned()));
     }
 
     void raiseTermFloor(long term) {

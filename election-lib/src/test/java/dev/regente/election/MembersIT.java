@@ -18,6 +18,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +44,7 @@ class MembersIT {
 
     @BeforeEach
     void chooseAddresses() throws Exception {
-        String all = LoopbackPorts.peers(6);
+        String all = LoopbackPorts.peers(9);
         addresses = all.replaceAll("\\d=", "").split(",");
         first = String.join(",", List.of(all.split(",")).subList(0, 3));
         key = directory.resolve("key");
@@ -325,5 +331,62 @@ class MembersIT {
         assertThatThrownBy(() -> wrong.remove(1, steps::add)).hasMessageContaining("'orders'");
         Members right = Election.builder("orders").peers("1=" + address(1)).members();
         assertThat(voters(right)).containsExactly(1);
+    }
+
+    /** Node 4 is dead when it is removed, and returns when the cluster has forgotten it. */
+    @Test
+    void machinesComeAndGoAndAForgottenOneVotesOnlyWhenItIsAddedAgain() throws Exception {
+        lease = Duration.ofSeconds(3);
+        for (int id = 1; id <= 3; id++) {
+            start(id, first);
+        }
+        awaitVoters(List.copyOf(running.values()));
+        Members members = running.get(1).members();
+        ElectionBuilder fourth = node(4, first + ",4=" + address(4)).joinIfRunning();
+        running.put(4, fourth.build().start());
+        await(() -> voters(members).contains(4));
+        awaitVoters(List.copyOf(running.values()));
+        running.remove(4).close();
+        members.remove(4, step -> {});
+
+        replaceMachines(members, Boolean.getBoolean("regente.long") ? 500 : 100);
+
+        Election forgotten = fourth.build().start();
+        running.put(4, forgotten);
+        await(
+                () -> forgotten.explain().toString().matches(".*(was removed|no-member-any-more).*")
+                        || voters(members).contains(4),
+                forgotten::explain);
+        Thread.sleep(1000); // time for a wrong request to join
+        assertThat(members.list()).hasSize(3);
+        members.add(4, address(4), step -> {});
+        awaitVoters(List.copyOf(running.values()));
+    }
+
+    /** Adds and removes machines, five at a time because a change is mostly waiting. */
+    private void replaceMachines(Members members, int count) throws Exception {
+        AtomicInteger next = new AtomicInteger(10);
+        List<Callable<Void>> lanes = new ArrayList<>();
+        for (String address : List.of(addresses).subList(4, 9)) {
+            lanes.add(() -> {
+                for (int id = next.getAndIncrement(); id < 10 + count; id = next.getAndIncrement()) {
+                    try (Election machine = node(id, first + "," + id + "=" + address + "/observer")
+                            .build()) {
+                        machine.start();
+                        members.add(id, address, step -> {});
+                        members.remove(id, step -> {});
+                    }
+                }
+                return null;
+            });
+        }
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (Future<Void> lane : threads.invokeAll(lanes, 10, TimeUnit.MINUTES)) {
+                lane.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * An immutable map from other nodes to the identities of their data directories (<i>disks</i>), as they were first
@@ -77,6 +78,17 @@ public final class KnownDisks {
                 Collections.unmodifiableList(more),
                 with(nodes, place, added, node.number()),
                 with(identities, place, added, identity));
+    }
+
+    /** Returns a copy of this map without the disk of the given node. */
+    KnownDisks without(NodeId node) {
+        int[] kept = IntStream.range(0, nodes.length)
+                .filter(place -> nodes[place] != node.number())
+                .toArray();
+        return new KnownDisks(
+                Arrays.stream(kept).mapToObj(records::get).toList(),
+                Arrays.stream(kept).mapToLong(place -> nodes[place]).toArray(),
+                Arrays.stream(kept).mapToLong(place -> identities[place]).toArray());
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
 import dev.regente.election.protocol.LocalNode;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Tells apart peer processes that use copies of the same disk (rule R13).
@@ -70,6 +71,14 @@ final class PeerProcesses {
             // Refuse a process that is known to be superseded at once. Otherwise it might first receive a heartbeat,
             // and report that it is ready.
             sendRefusal(peer, earlier.boot(), newest.get(peer).boot());
+        }
+    }
+
+    /** Drops what is known of a former member, unless it is still connected. */
+    void forget(NodeId peer) {
+        if (!node.connectedPeers().contains(peer)) {
+            Stream.of(sessions, newest, previous, answered).forEach(each -> each.remove(peer));
+            superseded.remove(peer);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Tracks the identity of each peer's {@linkplain dev.regente.election.confirmation disk} and its boot number, and
@@ -86,6 +87,13 @@ final class Peers {
     boolean hasRecentMessage(NodeId id) {
         Long heard = lastHeardNanos.get(id);
         return heard != null && node.now() - heard < node.settings().timeoutNanos();
+    }
+
+    /** Drops what is known of a former member whose disk was forgotten. */
+    void forget(NodeId id) {
+        Stream.of(boots, lastHeardNanos, identityWriteTickets, returnedBoots).forEach(each -> each.remove(id));
+        forgetful.remove(id);
+        processes.forget(id);
     }
 
     /** Accepts the disk {@code identity} in place of the known disk of node {@code id}. */

@@ -135,7 +135,9 @@ final class Reconfiguration {
                 && next.history().equals(History.NONE)
                 && next.version() == now.version()
                 && next.members().equals(now.members());
+        List<NodeId> known = voter.termRecord().disk().peers().listNodes();
         ticket = voter.storeConfiguration(keepsHistory ? next.with(now.history()) : next);
+        known.stream().filter(each -> peers.findIdentity(each) == null).forEach(peers::forget);
         storedBy.clear();
         node.setMembers(next.toRoster(node.self()));
         for (Configuration.Member each : next.members()) {
@@ -278,6 +280,9 @@ final class Reconfiguration {
         if (changed.members().stream()
                 .noneMatch(each -> each.id().equals(node.self()) && each.role() == Roster.Role.VOTER)) {
             return "leads-itself";
+        }
+        if (!TermRecordLimits.hasRoomFor(voter.termRecord(), changed)) {
+            return "too-large";
         }
         install(changed);
         return null;

@@ -107,6 +107,10 @@ public record TermRecord(
             return new Disk(self, identity, Math.max(boot, usedBoot) + 1, peers, admitted, replacing, copy, returned);
         }
 
+        Disk withoutPeer(NodeId peer) {
+            return new Disk(self, identity, boot, peers.without(peer), admitted, replacing, copy, returned);
+        }
+
         Disk withPeer(NodeId peer, long peerIdentity, int returnedBoot) {
             KnownDisks known = peers.with(peer, peerIdentity, returnedBoot);
             return new Disk(self, identity, boot, known, admitted, replacing, copy, returned);

@@ -96,6 +96,10 @@ final class Voter {
                         && node.hasVote()
                         && !node.otherVoters().isEmpty());
         record = restored.withNextBoot(node.settings().barrierNanos());
+        if (record.configuration() != null) {
+            // Releases up to 0.7 forgot no disk, and may have filled the record.
+            record = TermRecordLimits.forgetOldDisks(record, node.roster());
+        }
         ackedTerm = record.ackedTerm();
         startQuarantine(mayHavePromised ? record.leaseNanos() : 0, record.ackedLeader());
         outbox.write(record, FollowUp.ofStep(Kind.STARTED, 0, 0));
@@ -383,18 +387,20 @@ final class Voter {
 
     /** Stores the member list (rule R14). Returns the number of the write. */
     long storeConfiguration(Configuration configuration) {
-        record = record.with(configuration);
-        return outbox.write(record, FollowUp.NOTHING);
+        return store(record.with(configuration));
     }
 
     /** Stores the conflicts with other nodes' membership histories (rule R15). */
     void storeConflicts(MembershipConflicts conflicts) {
-        record = record.with(conflicts);
-        outbox.write(record, FollowUp.NOTHING);
+        store(record.with(conflicts));
     }
 
     private long storeDisk(TermRecord.Disk disk) {
-        record = record.with(disk);
+        return store(record.with(disk));
+    }
+
+    private long store(TermRecord changed) {
+        record = TermRecordLimits.forgetOldDisks(changed, node.roster());
         return outbox.write(record, FollowUp.NOTHING);
     }
 

@@ -353,6 +353,10 @@ public final class MemberService {
             return new Wait(reason.get());
         }
         host.ask(new ElectionAsk.ChangeMembers(members));
+        if (refused.equals("too-large")) {
+            return new Refused("a list of " + members.size() + " members with these addresses is too large for the"
+                    + " record of 4 KiB in which each node stores it: use fewer members or shorter addresses");
+        }
         return new Wait(refused.isEmpty() ? step : describeRefusal(refused));
     }
 
