@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -1168,5 +1169,24 @@ class SalesCommandIT {
         SaleRow row = rows(file).get(0);
         assertThat(row.product()).isEqualTo("=1+1");
         assertThat(row.note()).isEqualTo("'=x;-2 " + family);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zone, America/Sao_Paulo, 2025-12-31",
+        "zone, Asia/Tokyo, 2026-01-01",
+        "now, 2026-03-01T09:00:00-03:00, 2025-12-31"
+    })
+    void importDatesATimeInUtcByTheZoneOfTheServers(String field, String value, String date) throws Exception {
+        acceptLoginAs("seller");
+        node.on("GET", "/api/session", 200, "{'" + field + "':'" + value + "'}")
+                .on("GET", "/api/stores", 200, STORES)
+                .on("GET", "/api/sales?*", 200, "{'sales':[]}")
+                .on("POST", "/api/batches", 201, "{'recorded':1,'repeated':0}");
+        logIn();
+        Path file = Files.writeString(directory.resolve("utc.csv"), "Created (UTC),Amount\n2026-01-01 01:30:00,9.00\n");
+
+        assertThat(run("import", file.toString(), "--store", "s1").status()).isZero();
+        assertThat(requestBody("/api/batches", 0).at("/sales/0/date").asText()).isEqualTo(date);
     }
 }

@@ -6,8 +6,13 @@ import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.file.text.HashedTextList;
 import dev.regente.sales.table.CellValueCache;
 import dev.regente.sales.table.UnusableFileException;
+import java.io.IOException;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +23,8 @@ import java.util.UUID;
  * called its <em>content</em> here. A line of the file is the <em>same</em> as a recorded sale if their ids match. It
  * is <em>similar</em> if only their content matches, as happens when a file is exported again in another order or
  * format.
+ *
+ * <p>A line with a {@linkplain SaleRow#deviceDate device date} has two contents, and matches a sale of either date.
  *
  * <p>First pass every sale of the file to {@link #add}, then call {@link #compareWithRecordedSales}, and finally call
  * {@link #selectSaleToRecord} for each line.
@@ -70,6 +77,18 @@ public final class DuplicateFinder {
      */
     private String conflictingId;
 
+    /** The largest number of days between the two dates of a line. */
+    private long maxShiftDays;
+
+    /** For each id, the index of its recorded sale's content, or -1. Null if no line has two dates. */
+    private int[] recordedContents;
+
+    /** The numbers of the lines with two dates that are similar to a recorded sale. */
+    private final BitSet similarLines = new BitSet();
+
+    /** A line with two dates whose id is not recorded, with the indexes of its contents on both dates. */
+    private record ShiftedLine(int number, long earlierDay, int earlier, int later, boolean wasVoided) {}
+
     private int sameCount;
     private int similarCount;
     private int voidedCount;
@@ -83,6 +102,11 @@ public final class DuplicateFinder {
     /** Adds a sale of the file and returns its date. */
     LocalDate add(SaleRow row) {
         contents.add(contentKey(row));
+        if (row.deviceDate() != null) {
+            contents.add(contentKey(row.onDeviceDate()));
+            long shift = ChronoUnit.DAYS.between(days.apply(row.date()), days.apply(row.deviceDate()));
+            maxShiftDays = Math.max(maxShiftDays, Math.abs(shift));
+        }
         if (row.id() != null) {
             ids.add(row.id());
         }
@@ -118,42 +142,101 @@ public final class DuplicateFinder {
             String name,
             Map<String, FileSummary.Sum> stores,
             boolean idsAreGlobal)
-            throws E, UnusableFileException {
+            throws E, IOException {
         wasImported = file.chooseIdSchemeAndDetectReimport(recordedSales, name);
         similar = new int[contents.size()];
         int[] sameCounts = new int[contents.size()];
         int[] voidedCounts = new int[contents.size()];
         for (Map.Entry<String, FileSummary.Sum> store : stores.entrySet()) {
             FileSummary.Sum sum = store.getValue();
-            recordedSales.forEachSale(store.getKey(), sum.from(), sum.to(), sale -> {
-                if (!serverHasSales) {
-                    serverHasSales = true;
-                    file.forEachGeneratedId(ids::add);
-                    ids.sort();
-                    contents.sort();
-                }
-                countMatch(sale, sameCounts, voidedCounts);
-            });
+            recordedSales.forEachSale(
+                    store.getKey(), sum.from().minusDays(maxShiftDays), sum.to().plusDays(maxShiftDays), sale -> {
+                        if (!serverHasSales) {
+                            serverHasSales = true;
+                            file.forEachGeneratedId(ids::add);
+                            ids.sort();
+                            contents.sort();
+                            recordedContents = maxShiftDays == 0 ? null : new int[ids.size()];
+                        }
+                        countMatch(sale, sameCounts, voidedCounts);
+                    });
         }
         if (!wasImported && !idsAreGlobal) {
             file.rejectConflictingIds(recordedSales, conflictingId);
         }
+        int[] shiftedCounts = new int[contents.size()];
+        List<ShiftedLine> shifted = recordedContents == null
+                ? List.of()
+                : separateShiftedLines(file, shiftedCounts, sameCounts, voidedCounts);
+        int[] unclaimed = similar.clone();
         for (int index = 0; index < similar.length; index++) {
-            if (wasImported && sameCounts[index] > 1) {
-                changedCount += Math.max(0, sameCounts[index] - contents.countOccurrences(index));
-            }
-            if (similar[index] + voidedCounts[index] > 0) {
-                int unmatched = Math.max(0, contents.countOccurrences(index) - sameCounts[index]);
+            if (sameCounts[index] + similar[index] + voidedCounts[index] > 0) {
+                int lines = contents.countOccurrences(index) - shiftedCounts[index];
+                changedCount += wasImported ? Math.max(0, sameCounts[index] - lines) : 0;
+                int unmatched = Math.max(0, lines - sameCounts[index]);
                 similar[index] = Math.min(similar[index], unmatched);
+                unclaimed[index] -= similar[index];
                 similarCount += similar[index];
                 voidedCount += Math.min(voidedCounts[index], unmatched - similar[index]);
             }
+        }
+        shifted.forEach(line -> matchShiftedLine(line, unclaimed));
+    }
+
+    /**
+     * Counts the contents of the lines with two dates in {@code shiftedCounts}, and takes these lines out of the other
+     * counts. Returns those that are not recorded, the earliest first. The file is read again, because its generated
+     * ids were not known when its sales were added.
+     */
+    private List<ShiftedLine> separateShiftedLines(
+            SalesFile file, int[] shiftedCounts, int[] sameCounts, int[] voidedCounts) throws IOException {
+        List<ShiftedLine> lines = new ArrayList<>();
+        file.<RuntimeException>readSales(row -> {
+            int inShop = row.deviceDate() == null ? -1 : contents.indexOf(contentKey(row));
+            int onDevice = inShop < 0 ? -1 : contents.indexOf(contentKey(row.onDeviceDate()));
+            if (onDevice < 0) {
+                return;
+            }
+            shiftedCounts[inShop]++;
+            shiftedCounts[onDevice]++;
+            int id = ids.indexOf(row.id());
+            int content = id >= 0 && (recorded.get(id) || voided.get(id)) ? recordedContents[id] : -1;
+            boolean isKnown = content == inShop || content == onDevice;
+            if (isKnown) {
+                int[] counts = recorded.get(id) ? sameCounts : voidedCounts;
+                counts[content] = Math.max(0, counts[content] - 1);
+            }
+            if (!isRecorded(row)) {
+                long shopDay = days.apply(row.date()).toEpochDay();
+                long deviceDay = days.apply(row.deviceDate()).toEpochDay();
+                lines.add(
+                        shopDay < deviceDay
+                                ? new ShiftedLine(row.line(), shopDay, inShop, onDevice, isKnown)
+                                : new ShiftedLine(row.line(), deviceDay, onDevice, inShop, isKnown));
+            }
+        });
+        lines.sort(Comparator.comparingLong(ShiftedLine::earlierDay));
+        return lines;
+    }
+
+    /** Matches a line with a sale of its earlier date if possible, because the next day's lines may need the other. */
+    private void matchShiftedLine(ShiftedLine line, int[] unclaimed) {
+        int content = unclaimed[line.earlier()] > 0 ? line.earlier() : line.later();
+        if (unclaimed[content] > 0) {
+            unclaimed[content]--;
+            similarLines.set(line.number());
+            similarCount++;
+        } else if (line.wasVoided()) {
+            voidedCount++;
         }
     }
 
     private void countMatch(RecordedSales.Recorded sale, int[] sameCounts, int[] voidedCounts) {
         int id = ids.indexOf(sale.id());
         int content = contents.indexOf(contentKey(sale.date(), sale.store(), sale.seller(), sale.amount()));
+        if (id >= 0 && recordedContents != null) {
+            recordedContents[id] = content;
+        }
         if (sale.voided()) {
             if (id >= 0 && content >= 0) {
                 voided.set(id);
@@ -208,6 +291,12 @@ public final class DuplicateFinder {
         // A voided sale stays voided, so the line is recorded under a new id.
         SaleRow one = match == Match.VOIDED ? row.withId(UUID.randomUUID().toString()) : row;
         int id = ids.indexOf(row.id());
+        if (match == Match.SAME
+                && row.deviceDate() != null
+                && recordedContents[id] == contents.indexOf(contentKey(row.onDeviceDate()))) {
+            // The server would refuse the same id with another date.
+            one = one.onDeviceDate();
+        }
         return Optional.of(id >= 0 && withoutDetails.get(id) ? one.withoutPaymentAndCustomer() : one);
     }
 
@@ -224,7 +313,10 @@ public final class DuplicateFinder {
         }
         int id = ids.indexOf(row.id());
         int content = contents.indexOf(contentKey(row));
-        if (content >= 0 && similar[content] > 0) {
+        if (similarLines.get(row.line())) {
+            return Match.SIMILAR;
+        }
+        if (row.deviceDate() == null && content >= 0 && similar[content] > 0) {
             similar[content]--;
             return Match.SIMILAR;
         }

@@ -1,6 +1,7 @@
 package dev.regente.sales.table;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.text.Normalizer;
 import java.util.Currency;
 import java.util.Locale;
@@ -39,6 +40,9 @@ public final class AmountParser {
     private static final Pattern CENTS = Pattern.compile("(\\d*)([.,])(\\d{1,2}|\\d{2}0{2,})");
     private static final Pattern GROUPED =
             Pattern.compile("(\\d{1,3}(?:([., '])\\d{3})(?:\\2\\d{3})*)(?:([.,])(\\d{1,2}))?");
+
+    /** An amount within a millionth of a cent of whole cents, as floating-point arithmetic leaves it. */
+    private static final Pattern FLOAT_NOISE = Pattern.compile("\\d+([.,])\\d{2}(?:0{6}|9{6})\\d+");
 
     private static final Pattern TAIL = Pattern.compile(".*([.,])\\d{1,2}");
 
@@ -164,6 +168,10 @@ public final class AmountParser {
         if (cents.matches()) {
             return toAmount(cents.group(1).isEmpty() ? "0" : cents.group(1), cents.group(3));
         }
+        if (FLOAT_NOISE.matcher(digits).matches()) {
+            BigDecimal rounded = new BigDecimal(digits.replace(',', '.')).setScale(2, RoundingMode.HALF_UP);
+            return parseDigits(rounded.toPlainString(), decimals);
+        }
         Matcher grouped = GROUPED.matcher(digits);
         if (!grouped.matches() || grouped.group(2).equals(grouped.group(3))) {
             return Optional.empty();
@@ -196,7 +204,7 @@ public final class AmountParser {
         }
         String text = normalize(written).replaceAll("[^\\d.,]", "");
         Matcher tail = TAIL.matcher(text);
-        if (tail.matches()) {
+        if (tail.matches() || tail.usePattern(FLOAT_NOISE).matches()) {
             return tail.group(1).equals(",") ? Decimals.COMMA : Decimals.POINT;
         }
         return text.matches("\\d{1,3}(\\.\\d{3}){2,}")

@@ -62,8 +62,8 @@ class ExportsTest {
     void columnInCentsThatUserChoosesIsReadAsCents() throws Exception {
         byte[] file = file("data;valor_centavos;item/2026-03-01;1990;Pão/2026-03-02;500;Café");
         Map<String, String> chosen = Map.of("valor_centavos", "valor");
-        ImportOptions options =
-                new ImportOptions(null, null, null, "centro", null, ZoneId.of("UTC"), chosen, ImportAnswers.NONE);
+        ImportOptions options = new ImportOptions(
+                null, null, null, "centro", null, ZoneId.of("UTC"), ZoneId.of("UTC"), chosen, ImportAnswers.NONE);
 
         assertThat(Upload.check(file, options).result()).isEqualTo("2 sales, 24.90");
         assertThat(Upload.result(file, List.of("column=amount=valor_centavos"))).isEqualTo("2 sales, 24.90");

@@ -136,7 +136,16 @@ class ReleasedIdsTest {
         Map<String, String> names = Map.of("Cobrado XP", "amount", "Valor", "");
         Upload renamed = Upload.check(
                 NET_AND_GROSS,
-                new ImportOptions(null, null, null, "centro", null, Upload.HINTS.zone(), names, ImportAnswers.NONE));
+                new ImportOptions(
+                        null,
+                        null,
+                        null,
+                        "centro",
+                        null,
+                        Upload.HINTS.zone(),
+                        Upload.HINTS.zone(),
+                        names,
+                        ImportAnswers.NONE));
 
         assertThat(toRecord(renamed, false, Upload.check(NET_AND_GROSS, GROSS))).isEmpty();
     }

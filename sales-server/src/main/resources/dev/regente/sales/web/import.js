@@ -51,8 +51,8 @@ const note = (error) => failed(error, report);
 /** Asks the server what the file contains. Only the answer to the last question counts. */
 async function read() {
   const own = ++reading;
-  const query = new URLSearchParams({ file: file.name.slice(0, 100), zone: Intl.DateTimeFormat().resolvedOptions().timeZone ?? '' });
-  if (!query.get('zone')) query.delete('zone');
+  const query = new URLSearchParams({ file: file.name.slice(0, 100), deviceZone: Intl.DateTimeFormat().resolvedOptions().timeZone ?? '' });
+  if (!query.get('deviceZone')) query.delete('deviceZone');
   for (const [name, value] of Object.entries(choices)) if (value) query.set(name, value);
   if (answers.length > 0) query.set('answers', JSON.stringify(answers));
   busy = true;
@@ -60,7 +60,14 @@ async function read() {
   try {
     // a file is sent only once, so this finds a node that is up
     await ask('/api/cluster');
-    const answer = await ask('/api/import-preview?' + query, { method: 'POST', body: file, token: session()?.token, millis: MILLIS });
+    const send = () => ask('/api/import-preview?' + query, { method: 'POST', body: file, token: session()?.token, millis: MILLIS });
+    const answer = await send().catch((error) => {
+      if (error.reason !== 'unknown-parameter' || !query.has('deviceZone')) throw error;
+      // a coordinator before 0.8 recognizes earlier imports only if it dates this one by the device too
+      query.set('zone', query.get('deviceZone'));
+      query.delete('deviceZone');
+      return send();
+    });
     if (own !== reading) return;
     preview = answer;
     status = '';

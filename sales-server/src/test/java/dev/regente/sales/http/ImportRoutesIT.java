@@ -176,4 +176,16 @@ class ImportRoutesIT {
         assertThat(preview(seller, "", "PK").at("/unusable/reason").asText()).isEqualTo("file-workbook");
         assertThat(server.post(PREVIEW, "none", "x").status()).isEqualTo(401);
     }
+
+    @Test
+    void timeInUtcGetsTheDayOfTheServersAndMatchesTheDayOfTheDevice() {
+        String file = "store,Created (UTC),Amount/martins-2,2026-01-01 01:30:00,90.00/";
+        assertThat(server.get("/api/session", seller).json().path("zone").asText())
+                .isEqualTo("America/Sao_Paulo");
+        record(preview(seller, "&zone=UTC", file), seller);
+
+        JsonNode longer = preview(seller, "&deviceZone=UTC", file + "martins-2,2026-01-01 01:40:00,7.00/");
+
+        assertThat(longer.path("batches").findValuesAsText("date")).containsExactly("2025-12-31");
+    }
 }

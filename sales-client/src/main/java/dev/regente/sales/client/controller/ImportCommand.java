@@ -26,7 +26,6 @@ import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -174,7 +173,9 @@ public final class ImportCommand extends SalesAction.WriteAction {
                 new ImportLayoutManager(this)
                         .applySavedLayout(
                                 file,
-                                new ImportOptions(sheet, encoding, null, store, seller).withAnswers(given),
+                                new ImportOptions(sheet, encoding, null, store, seller)
+                                        .withZone(client.fetchZone())
+                                        .withAnswers(given),
                                 catalog,
                                 answerOptions.forgetsLayout));
         showBadLines(summary.badLines(), summary.badLineCount());
@@ -237,7 +238,7 @@ public final class ImportCommand extends SalesAction.WriteAction {
             ProgressBar bar = createProgressBar(0);
             try {
                 SalesFile sales = SalesFile.open(file, options, catalog);
-                LocalDate today = LocalDate.now(ZoneId.systemDefault());
+                LocalDate today = LocalDate.now(options.zone());
                 summary = sales.checkAndDetectFormat(
                         () -> new FileSummary(today, client.session().isManager(), bar::advance));
                 sales.requireAnswers();

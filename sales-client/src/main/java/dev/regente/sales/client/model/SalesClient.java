@@ -11,7 +11,10 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -195,6 +198,23 @@ public final class SalesClient {
     /** Returns the latest entries of the audit trail; managers only. */
     public JsonNode fetchAuditTrail(int limit) throws SalesException {
         return get("/api/audit?limit=" + limit);
+    }
+
+    /**
+     * Returns the time zone in which the servers date sales. Servers before 0.8 tell at most their present offset; if
+     * they tell nothing, the result is this device's zone.
+     */
+    public ZoneId fetchZone() throws SalesException {
+        JsonNode answer = findResource("/api/session").orElse(newJsonObject());
+        try {
+            return ZoneId.of(answer.path("zone").asText());
+        } catch (DateTimeException unknownZone) {
+            try {
+                return OffsetDateTime.parse(answer.path("now").asText()).getOffset();
+            } catch (DateTimeException noTime) {
+                return ZoneId.systemDefault();
+            }
+        }
     }
 
     /** Changes the password of the logged-in user. */

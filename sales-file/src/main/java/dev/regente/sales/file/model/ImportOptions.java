@@ -16,6 +16,7 @@ import java.util.Map;
  * @param store the default store for lines that name no store
  * @param seller the default seller for lines that name no seller
  * @param zone the time zone of the shop
+ * @param deviceZone the time zone of the user's device, by which releases up to 0.7 dated a time in UTC
  * @param renamed maps a heading in the file to the heading to use instead. A column's heading determines its role
  *     (amount, date and so on). Unlike {@code answers}, renaming affects the ids that are generated for sales without
  *     an id.
@@ -28,6 +29,7 @@ public record ImportOptions(
         String store,
         String seller,
         ZoneId zone,
+        ZoneId deviceZone,
         Map<String, String> renamed,
         ImportAnswers answers) {
     /** No options: everything is detected from the file. */
@@ -35,22 +37,35 @@ public record ImportOptions(
 
     /** Creates options that use this machine's time zone. */
     public ImportOptions(String sheet, Charset encoding, ParsedDate.Order order, String store, String seller) {
-        this(sheet, encoding, order, store, seller, ZoneId.systemDefault(), Map.of(), ImportAnswers.NONE);
+        this(
+                sheet,
+                encoding,
+                order,
+                store,
+                seller,
+                ZoneId.systemDefault(),
+                ZoneId.systemDefault(),
+                Map.of(),
+                ImportAnswers.NONE);
     }
 
     /** Returns a copy whose answers are replaced by {@code given}. */
     public ImportOptions withAnswers(ImportAnswers given) {
-        return new ImportOptions(sheet, encoding, order, store, seller, zone, renamed, given);
+        return new ImportOptions(sheet, encoding, order, store, seller, zone, deviceZone, renamed, given);
+    }
+
+    public ImportOptions withZone(ZoneId shop) {
+        return new ImportOptions(sheet, encoding, order, store, seller, shop, deviceZone, renamed, answers);
     }
 
     public ImportOptions withStore(String id) {
-        return new ImportOptions(sheet, encoding, order, id, seller, zone, renamed, answers);
+        return new ImportOptions(sheet, encoding, order, id, seller, zone, deviceZone, renamed, answers);
     }
 
     /** Returns a copy that ignores the column with the given heading. */
     public ImportOptions withIgnoredColumn(String heading) {
         Map<String, String> names = new HashMap<>(renamed);
         names.put(heading, "");
-        return new ImportOptions(sheet, encoding, order, store, seller, zone, names, answers);
+        return new ImportOptions(sheet, encoding, order, store, seller, zone, deviceZone, names, answers);
     }
 }

@@ -18,6 +18,7 @@ import dev.regente.sales.table.TableFile;
 import dev.regente.sales.table.TextNormalizer;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -66,6 +67,7 @@ public final class SaleParser {
     private final StoreAndSellerCatalog catalog;
     private final ImportOptions options;
     private final CellValueCache<Optional<ParsedDate>> days;
+    private final CellValueCache<Optional<ParsedDate>> deviceDays;
     private final CellValueCache<Optional<String>> stores;
     private final CellValueCache<Optional<String>> sellers;
 
@@ -76,6 +78,10 @@ public final class SaleParser {
 
     private final EntryClassifier kinds;
     private Table.Line line;
+
+    /** The date of this line as it is written, or that of the nearest line above which has one. */
+    private String writtenDate = "";
+
     private final CellValueRules meanings;
 
     /**
@@ -93,17 +99,24 @@ public final class SaleParser {
         kinds = new EntryClassifier(columns);
         meanings = new CellValueRules(columns, options.answers());
         currency = options.answers().skipsQuestions() ? "" : options.answers().currency();
-        boolean utc = columns.hasTimesInUtc();
-        days = new CellValueCache<>(text -> ParsedDate.parseCell(
-                utc ? ParsedDate.appendUtcIfUnzoned(text) : text, file.uses1904Dates(), options.zone()));
+        days = createDateParser(options.zone());
+        deviceDays = options.deviceZone().equals(options.zone()) ? days : createDateParser(options.deviceZone());
         stores =
                 new CellValueCache<>(name -> catalog.findStore(options.answers().resolveStore(name)));
         sellers = new CellValueCache<>(catalog::findSeller);
     }
 
+    private CellValueCache<Optional<ParsedDate>> createDateParser(ZoneId zone) {
+        boolean utc = columns.hasTimesInUtc();
+        return new CellValueCache<>(text ->
+                ParsedDate.parseCell(utc ? ParsedDate.appendUtcIfUnzoned(text) : text, file.uses1904Dates(), zone));
+    }
+
     /** Sets the line to parse. */
     public void setLine(Table.Line next) {
         line = next;
+        String date = fieldText(SaleField.DATE);
+        writtenDate = date.isEmpty() ? writtenDate : date;
     }
 
     /**
@@ -165,17 +178,28 @@ public final class SaleParser {
                 original.isEmpty() ? null : original,
                 truncateOrNull(readAsSingleLine(SaleField.PAYMENT), PAYMENT_LIMIT),
                 truncateOrNull(readAsSingleLine(SaleField.CUSTOMER), CUSTOMER_LIMIT));
+        String date = parseSaleDate(format, dateAbove);
         return new SaleRow(
                 line.number(),
                 given.isEmpty() ? id : given,
                 store,
                 amount.toPlainString(),
-                parseSaleDate(format, dateAbove),
+                date,
                 parseSeller(),
                 readTextWithinLimit(SaleField.PRODUCT, PRODUCT_LIMIT),
                 readTextWithinLimit(SaleField.NOTE, NOTE_LIMIT),
                 line.text(),
-                details);
+                details,
+                date == null ? null : findDeviceDate(format));
+    }
+
+    /** Returns the line's date in the device's zone, or null if the shop's zone gives the same date. */
+    private String findDeviceDate(FileFormat format) {
+        Optional<LocalDate> inShop = parseDate(writtenDate).flatMap(read -> read.resolve(format.order()));
+        Optional<LocalDate> onDevice = deviceDays.apply(writtenDate).flatMap(read -> read.resolve(format.order()));
+        return onDevice.equals(inShop)
+                ? null
+                : onDevice.map(LocalDate::toString).orElse(null);
     }
 
     private void checkFields(FileFormat format) throws InvalidLineException {

@@ -174,7 +174,9 @@ public final class AccountRoutes {
     public CompletionStage<Reply> getCurrentUser(ClientExchange exchange) {
         return api.read(
                 exchange,
-                (view, caller) -> Reply.ok(ResponseJson.fromUser(caller.user()).put("now", services.formatNow())));
+                (view, caller) -> Reply.ok(ResponseJson.fromUser(caller.user())
+                        .put("now", services.formatNow())
+                        .put("zone", services.zone().getId())));
     }
 
     /** {@code DELETE /api/session}: ends the caller's session. */

@@ -91,7 +91,8 @@ public final class ImportRoutes {
      * maps headings of the file to new names; an empty name means that the column is ignored. {@code answers} is a JSON
      * array of import options that resolve ambiguities in the file; see {@link ImportAnswers}. {@code alike=true}
      * includes sales that are similar to recorded sales. {@code ids=same} says that equal ids in this file and in other
-     * files denote the same sale. {@code total} is the sum that the file must have.
+     * files denote the same sale. {@code total} is the sum that the file must have. For {@code deviceZone}, see
+     * {@link ImportOptions}.
      */
     public CompletionStage<Reply> previewFile(ClientExchange exchange) {
         PreviewOptions options = parseOptions(QueryParameters.of(
@@ -103,6 +104,7 @@ public final class ImportRoutes {
                 "store",
                 "seller",
                 "zone",
+                "deviceZone",
                 "columns",
                 "answers",
                 "alike",
@@ -183,6 +185,7 @@ public final class ImportRoutes {
         ImportAnswers answers =
                 query.find("answers").map(ImportRoutes::parseAnswers).orElse(ImportAnswers.NONE);
         try {
+            ZoneId zone = query.find("zone").map(ZoneId::of).orElse(services.zone());
             return new PreviewOptions(
                     new ImportOptions(
                             query.find("sheet").orElse(null),
@@ -195,7 +198,8 @@ public final class ImportRoutes {
                             query.find("seller")
                                     .map(cpf -> Cpf.parse(cpf).digits())
                                     .orElse(null),
-                            query.find("zone").map(ZoneId::of).orElse(services.zone()),
+                            zone,
+                            query.find("deviceZone").map(ZoneId::of).orElse(zone),
                             newNames,
                             answers),
                     InputValidation.checkOptionalText("file", query.find("file").orElse(""), InputValidation.MAX_NAME),
@@ -252,7 +256,7 @@ public final class ImportRoutes {
      * duplicates.
      */
     private static ParsedFile markDuplicates(ParsedFile found, PreviewOptions options, VisibleSales recorded)
-            throws UnusableFileException {
+            throws IOException {
         FileSummary summary = found.summary();
         summary.duplicateFinder()
                 .compareWithRecordedSales(
