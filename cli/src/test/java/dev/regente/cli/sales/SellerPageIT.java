@@ -77,6 +77,32 @@ class SellerPageIT extends PagesFixture {
     }
 
     @Test
+    void slowRequestIsSentOnceWhileItsNodeIsAliveAndEndsWhenNobodyWaits() {
+        shop.logIn(cluster.address(1), SellerPage.ANA);
+        browser.awaitText("#link", "Conectado");
+        browser.executeScript("""
+                const real = window.fetch;
+                Object.assign(window, { held: [], probes: 0, outcomes: [] });
+                window.fetch = async (url, options) => {
+                  if (url.endsWith('/api/cluster')) return window.probes++, new Response('{"leader": 3}');
+                  if (!url.includes('/api/reports/')) return real(url, options);
+                  return new Promise((answer, fail) => {
+                    window.held.push({ answer, signal: options.signal });
+                    options.signal.addEventListener('abort', fail);
+                  });
+                };
+                window.leaving = new AbortController();
+                import('/web/nodes.js').then(({ ask }) => [null, leaving.signal].forEach((signal) =>
+                  ask('/api/reports/payments', { millis: 100, signal }).then(({ total }) => outcomes.push(total), () => outcomes.push('ended'))));""");
+        browser.await("probes >= 10 || held.length > 2");
+        browser.executeScript("leaving.abort(); held[0].answer(Response.json({ total: 7 }))");
+        browser.await("outcomes.length === 2");
+
+        assertThat(browser.evaluate("[held.length, held[1].signal.aborted, outcomes.sort()].join()"))
+                .isEqualTo("2,true,7,ended");
+    }
+
+    @Test
     void saleIsTypedWithKeyboardAlone() throws Exception {
         browser.open(cluster.address(1) + "/");
         browser.awaitText("#login h1", "Entrar");

@@ -14,6 +14,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** A fake server with scripted replies for each path. It repeats the last reply, and records all requests. */
 final class FakeNode implements AutoCloseable {
@@ -31,6 +33,8 @@ final class FakeNode implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Rule> rules = new ArrayList<>();
     private final List<Asked> asked = new ArrayList<>();
+
+    private volatile BooleanSupplier mayReply = () -> true;
 
     FakeNode() {
         try {
@@ -73,6 +77,12 @@ final class FakeNode implements AutoCloseable {
     /** Leaves the request without a reply, so that the client's timeout ends it. */
     FakeNode neverReply(String method, String path) {
         return add(method, path, new Reply(NO_REPLY, null, null, ""));
+    }
+
+    /** Holds back all replies until the condition is true. */
+    FakeNode replyWhen(BooleanSupplier condition) {
+        mayReply = condition;
+        return this;
     }
 
     FakeNode cluster(NodeAddress... members) {
@@ -132,6 +142,9 @@ final class FakeNode implements AutoCloseable {
                 exchange.getRequestHeaders().getFirst("Authorization"),
                 exchange.getRequestHeaders().getFirst("Accept-Language"),
                 body));
+        while (!mayReply.getAsBoolean() && !threads.isShutdown()) {
+            LockSupport.parkNanos(10_000_000);
+        }
         if (reply.status() == NO_REPLY) {
             return;
         }

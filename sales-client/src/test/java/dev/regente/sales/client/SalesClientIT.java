@@ -16,6 +16,7 @@ import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SalesException.Kind;
 import dev.regente.sales.client.model.Session;
 import dev.regente.sales.client.model.TrustedNodes;
+import dev.regente.sales.client.view.LocalizedMessages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -306,5 +307,52 @@ class SalesClientIT {
 
         assertThat(views).extracting(NodeStatus::hasResponded).containsExactly(true);
         assertThat(late.asked("/api/cluster")).hasSize(3);
+    }
+
+    private static SalesClient impatientClient(NodeAddress... known) {
+        RetryPolicy policy = new RetryPolicy(
+                Duration.ofMinutes(5), Duration.ofMillis(200), Duration.ofMillis(2), Duration.ofMillis(20));
+        SalesClient client = new SalesClient(new TrustedNodes(List.of(known)), policy, Locale.ENGLISH, false);
+        client.resumeSession(new Session("secret", "Ana", "seller"));
+        return client;
+    }
+
+    @Test
+    void slowCoordinatorIsAskedOnceAndItsAnswerIsUsed() throws Exception {
+        FakeNode slow = node().on("POST", "/api/sales", 201, RECORDED);
+        FakeNode follower = node().redirect("POST", "/api/sales", slow.address() + "/api/sales");
+        slow.replyWhen(() -> follower.asked().size() >= 3);
+
+        assertThat(impatientClient(slow.address(), follower.address())
+                        .recordSale(SALE)
+                        .repeated())
+                .isFalse();
+        assertThat(slow.asked()).hasSize(1);
+    }
+
+    @Test
+    void successorOfPausedCoordinatorIsFoundAlsoBehindAProxy() throws Exception {
+        FakeNode paused = node().neverReply("POST", "/api/sales");
+        FakeNode successor = node().on("POST", "/api/sales", 201, RECORDED);
+        FakeNode proxy = node().neverReply("POST", "/api/sales").on("POST", "/api/sales", 201, RECORDED);
+        proxy.cluster(proxy.address(), proxy.address(), proxy.address());
+
+        impatientClient(paused.address(), successor.address()).recordSale(SALE);
+        impatientClient(proxy.address()).recordSale(SALE);
+
+        assertThat(successor.asked("/api/sales")).hasSize(1);
+        assertThat(proxy.asked("/api/sales")).hasSize(2);
+    }
+
+    @Test
+    void timeoutIsNotBlamedOnAMissingMajority() {
+        FakeNode slow = node().neverReply("POST", "/api/sales");
+
+        SalesException e = failure(client(Duration.ofMillis(300), slow.address()), SALE);
+
+        assertFailed(e, Kind.DEADLINE, FailureOutcome.UNKNOWN);
+        assertThat(new LocalizedMessages(Locale.ENGLISH).formatReason(e))
+                .contains("timed out", "--deadline")
+                .doesNotContain("majority");
     }
 }

@@ -15,6 +15,7 @@ function breakdown(name, ids, paintReport) {
   let report = null;
   let isLoading = false;
   let isOutdated = false;
+  let request = null;
 
   const showText = (text, kind) => ids.forEach((id) => show(byId(id), make('small', { class: kind }, text)));
   const paint = () => (report ? paintReport(report) : showText(say('busy'), null));
@@ -23,6 +24,8 @@ function breakdown(name, ids, paintReport) {
     if (wanted !== query(filters)) {
       wanted = query(filters);
       report = null;
+      // nobody waits for the report of the previous filters any more
+      request?.abort();
       paint();
     }
     isOutdated = true;
@@ -31,13 +34,15 @@ function breakdown(name, ids, paintReport) {
     while (isOutdated && session()) {
       isOutdated = false;
       const asked = wanted;
+      request = new AbortController();
       try {
-        const loaded = await get('/api/reports/' + name + asked);
+        const loaded = await get('/api/reports/' + name + asked, request.signal);
         if (asked === wanted) {
           report = loaded;
           paint();
         }
       } catch (error) {
+        if (request.signal.aborted) continue;
         failed(error, (text) => {
           // the other reports have accepted these filters; a coordinator before 0.5 takes no store or chain here
           if (asked === wanted) showText(error.status === 400 ? say('problem.old-node') : text, 'error');

@@ -16,7 +16,7 @@ let stopListening = () => {};
 export const session = () => present;
 
 /** Reads something with the present session. */
-export const get = (path) => ask(path, { token: present?.token });
+export const get = (path, signal = null) => ask(path, { token: present?.token, signal });
 
 /** Shows the login if the session has ended; gives the text of any other refusal to `show`. */
 export function failed(error, show) {

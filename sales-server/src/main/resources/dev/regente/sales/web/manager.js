@@ -28,7 +28,7 @@ let shownPeriod = null;
 let shownPlace = null;
 
 function noteFailure(error) {
-  reloadNeeded ||= error.status === 0 || error.status >= 500;
+  reloadNeeded ||= error.reason !== 'timeout' && (error.status === 0 || error.status >= 500);
 }
 
 function paintFilterNames() {

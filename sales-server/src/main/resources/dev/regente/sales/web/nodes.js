@@ -1,9 +1,11 @@
 // Requests to the nodes of the cluster, and their events. If a node fails, both continue with another one.
 
-// After this time without an answer the next node is asked too.
+// After this time without an answer the next node is asked too, unless the first one is alive and knows a coordinator.
 const ATTEMPT_MILLIS = 4000;
 // A request is given up only after this time, so the answer of a slow node is still used.
 const PATIENCE_MILLIS = 30000;
+// The same for a report, which may read every sale. It applies only while its node is alive.
+const REPORT_PATIENCE_MILLIS = 600000;
 // Many times the duration of an election. After this time the reader gets an error, unless a node may still answer.
 const DEADLINE_MILLIS = 10000;
 const PAUSE_MILLIS = 250;
@@ -89,12 +91,15 @@ export async function askNode(base, path, options = {}) {
   return parsed(...answer.parts);
 }
 
+/** Resolves to whether a node answers within this time and knows a coordinator. Any other node would only pass the request to the same one. */
+const hasCoordinator = (base, millis) => attempt(base, '/api/cluster', {}, millis).then(({ parts }) => Boolean(parsed(...parts).leader), () => false);
+
 /**
  * Repeats a request until there is a final answer, at other nodes too. Only for idempotent ones. The body is an object, or a Blob that is
  * sent as it is, and not again once its answer was lost: it may be what stopped the node. With `text` the answer is a list of texts. `millis`: how long
- * to wait before another node is asked too. The first final answer counts.
+ * to wait before another node is asked too. The first final answer counts. `signal` ends the request, and with it the work of the server.
  */
-export async function ask(path, { method = 'GET', token = null, body = null, text = false, millis = ATTEMPT_MILLIS } = {}) {
+export async function ask(path, { method = 'GET', token = null, body = null, text = false, millis = ATTEMPT_MILLIS, signal = null } = {}) {
   const headers = {};
   if (token) headers.Authorization = 'Bearer ' + token;
   const isFile = body instanceof Blob;
@@ -102,33 +107,53 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
   const options = { method, headers, body: body && !isFile ? JSON.stringify(body) : body };
   const url = path + (path.includes('?') ? '&' : '?') + 'forward=true';
   const patience = Math.max(PATIENCE_MILLIS, millis);
+  const limit = path.startsWith('/api/reports/') ? REPORT_PATIENCE_MILLIS : patience;
   const began = performance.now();
-  const end = began + Math.max(DEADLINE_MILLIS, millis);
+  // When a node last showed that it works on the request. If it then fails, the others still get their time.
+  let aliveAt = began;
+  const end = () => Math.min(began + limit, aliveAt + Math.max(DEADLINE_MILLIS, millis));
   // The attempts without an answer so far, at most one for each node.
   const open = new Map();
   let heardAt = -Infinity;
   const send = (base) => {
     const controller = new AbortController();
-    const result = attempt(base, url, options, patience, controller, () => { heardAt = performance.now(); });
+    const result = attempt(base, url, options, limit, controller, () => { heardAt = performance.now(); });
     open.set(base, { controller, result: result.then((answer) => ({ base, answer }), () => ({ base })) });
   };
+  const abortAll = () => open.forEach(({ controller }) => controller.abort());
+  const nextAnswer = (wait) => Promise.race([...[...open.values()].map((one) => one.result), pause(wait)]);
+  signal?.addEventListener('abort', abortAll);
   let last = new Refusal(0, { reason: 'no-node' });
+  // The node that works on the request. It may differ from the one to which other requests have moved.
+  let working = null;
   try {
-    while (performance.now() < end || open.size > 0) {
-      const asked = current;
-      if (!open.has(asked) && performance.now() < began + patience && !(isFile && open.size > 0)) send(asked);
-      const first = await Promise.race([...[...open.values()].map((one) => one.result), pause(millis)]);
+    while ((performance.now() < end() || open.size > 0) && !signal?.aborted) {
+      const asked = working ?? current;
+      working = null;
+      if (!open.has(asked) && performance.now() < Math.min(began + limit, aliveAt + patience) && !(isFile && open.size > 0)) send(asked);
+      let first = await nextAnswer(millis / 2);
+      const isAlive = !first && hasCoordinator(asked, millis / 2);
+      first ??= await nextAnswer(millis / 2);
+      if (signal?.aborted) break;
       if (!first) {
-        // While a long answer arrives, no other node is needed.
-        if (performance.now() - heardAt >= millis) switchNode(asked);
+        // While a long answer arrives, no other node is needed either.
+        if (performance.now() - heardAt < millis || (open.has(asked) && await isAlive)) {
+          aliveAt = performance.now();
+          working = asked;
+        } else {
+          switchNode(asked);
+          if (limit > patience && performance.now() > aliveAt + patience) break;
+        }
         continue;
       }
       const { base, answer } = first;
+      const timedOut = open.get(base).controller.signal.aborted;
       open.delete(base);
       if (!answer && isFile) throw new Refusal(0, { reason: 'answer-lost' });
+      if (!answer && timedOut && aliveAt > began && open.size === 0) throw new Refusal(0, { reason: 'timeout' });
       if (answer?.status < 300) return text ? answer.parts : parsed(...answer.parts);
       last = answer ? new Refusal(answer.status, parsed(...answer.parts)) : new Refusal(0, { reason: 'no-node' });
-      if (last.reason === 'too-many-requests' && performance.now() + answer.wait * 1000 < end) {
+      if (last.reason === 'too-many-requests' && performance.now() + answer.wait * 1000 < end()) {
         await pause(Math.max(PAUSE_MILLIS, answer.wait * 1000));
         continue;
       }
@@ -137,7 +162,7 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
       await pause(PAUSE_MILLIS);
     }
   } finally {
-    for (const { controller } of open.values()) controller.abort();
+    abortAll();
   }
   throw last;
 }

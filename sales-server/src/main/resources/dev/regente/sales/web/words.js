@@ -23,6 +23,7 @@ const WORDS = {
   'problem.nobody-left': ['no other node is available to forward the request', 'nenhum outro nó responde para repassar o pedido'],
   'busy': ['Loading…', 'Carregando…'],
   'sale.undone': ['undone', 'desfeita'],
+  'problem.timeout': ['The server took too long to answer.', 'O servidor demorou demais para responder.'],
   'problem.no-node': ['No node answered.', 'Nenhum nó respondeu.'],
   'problem.wrong-login': ['The CPF or the password is wrong.', 'O CPF ou a senha não confere.'],
   'problem.session-expired': ['The session has expired; log in again.', 'A sessão venceu; entre de novo.'],

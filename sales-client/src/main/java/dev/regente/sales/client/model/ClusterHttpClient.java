@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,6 +28,9 @@ import java.util.concurrent.TimeoutException;
  * Sends HTTP requests to the {@linkplain SalesClient coordinator}. It follows redirects and retries across lost
  * connections and elections, until a request gets a definite answer or its deadline passes. A retry is identical to the
  * first attempt, so a sale is never recorded twice.
+ *
+ * <p>If a node is silent, the next one is asked, but the first attempt stays open. A frozen coordinator has a successor
+ * by then. A coordinator that is merely slow is named by the other nodes, and is not asked a second time.
  *
  * <p>Thread-safe; calls block. This class follows redirects itself, instead of leaving that to the JDK, because the
  * session token may be sent only to the trusted nodes in the {@link TrustedNodes}.
@@ -80,12 +84,14 @@ final class ClusterHttpClient {
 
     /** Sends a request, and retries until it gets a definite answer or its deadline passes. */
     Reply send(ApiRequest request) throws SalesException {
-        RetryState attempts =
-                new RetryState(request, System.nanoTime() + retries.deadline().toNanos());
-        while (true) {
-            Reply reply = attempts.attemptOnce();
-            if (reply != null) {
-                return reply;
+        try (OpenAttempts open = new OpenAttempts()) {
+            RetryState attempts = new RetryState(
+                    request, open, System.nanoTime() + retries.deadline().toNanos());
+            while (true) {
+                Reply reply = attempts.attemptOnce();
+                if (reply != null) {
+                    return reply;
+                }
             }
         }
     }
@@ -100,7 +106,7 @@ final class ClusterHttpClient {
         if (token != null && !maySendSecrets(node)) {
             throw new IOException("refusing to send the session token over unencrypted HTTP");
         }
-        HttpResponse<byte[]> response = sendOnce(node, ApiRequest.forRead(path, token), timeout);
+        HttpResponse<byte[]> response = awaitResponse(sendOnce(node, ApiRequest.forRead(path, token)), timeout);
         if (response.statusCode() == 404) {
             throw new FileNotFoundException(path);
         }
@@ -148,10 +154,8 @@ final class ClusterHttpClient {
         return found;
     }
 
-    private HttpResponse<byte[]> sendOnce(NodeAddress node, ApiRequest request, Duration timeout)
-            throws IOException, InterruptedException {
+    private CompletableFuture<HttpResponse<byte[]>> sendOnce(NodeAddress node, ApiRequest request) {
         HttpRequest.Builder message = HttpRequest.newBuilder(node.resolve(request.path()))
-                .timeout(timeout)
                 .header("Accept", "application/json, application/problem+json")
                 .header("Accept-Language", language.getLanguage());
         if (request.token() != null) {
@@ -163,10 +167,12 @@ final class ClusterHttpClient {
             body = HttpRequest.BodyPublishers.ofString(request.body().toString());
         }
         message.method(request.method(), body);
-        CompletableFuture<HttpResponse<byte[]>> answer =
-                http.sendAsync(message.build(), info -> new BoundedBodySubscriber(MAX_REPLY_BYTES));
+        return http.sendAsync(message.build(), info -> new BoundedBodySubscriber(MAX_REPLY_BYTES));
+    }
+
+    private static HttpResponse<byte[]> awaitResponse(CompletableFuture<HttpResponse<byte[]>> answer, Duration timeout)
+            throws IOException, InterruptedException {
         try {
-            // The timeout of the HttpRequest covers only the response headers, so this wait also limits the body.
             return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw new IOException("no answer within " + timeout.toMillis() + " ms", e);
@@ -185,6 +191,7 @@ final class ClusterHttpClient {
     /** The retry state of one request. It tracks whether an attempt without a response may have been carried out. */
     private final class RetryState {
         private final ApiRequest request;
+        private final OpenAttempts open;
         private final long endNanos;
         /**
          * The {@code System.nanoTime()} at which the search for another coordinator began, or 0 if it has not begun.
@@ -200,7 +207,18 @@ final class ClusterHttpClient {
         private int failures;
         private int tlsFailuresInARow;
 
-        RetryState(ApiRequest request, long endNanos) {
+        /** The first node that has not responded in time; null if there is none. */
+        private NodeAddress silent;
+
+        private long silentSince;
+
+        /** Whether the last response has said that there is no coordinator. */
+        private boolean lacksCoordinator;
+
+        private long termBehindProxy;
+
+        RetryState(ApiRequest request, OpenAttempts open, long endNanos) {
+            this.open = open;
             this.request = request;
             this.endNanos = endNanos;
             this.target = nodes.firstToTry();
@@ -211,16 +229,26 @@ final class ClusterHttpClient {
             if (request.carriesSecret() && !maySendSecrets(target)) {
                 throw createError(SalesException.Kind.READABLE, 0, target.toString());
             }
-            long left = endNanos - System.nanoTime();
             // Do not start an attempt that the deadline might cut short, because its outcome would be unknown.
-            if (left < (tried ? retries.minAttemptTime().toNanos() : 1)) {
+            boolean hasTime =
+                    remainingNanos() >= (tried ? retries.minAttemptTime().toNanos() : 1);
+            if (remainingNanos() <= 0 || (!hasTime && open.isEmpty())) {
                 throw createDeadlineError();
             }
             tried = true;
-            Duration timeout = Duration.ofNanos(Math.min(left, retries.attempt().toNanos()));
             HttpResponse<byte[]> response;
             try {
-                response = sendOnce(target, request, timeout);
+                if (hasTime && (!open.nodes().contains(target) || mayHaveNewCoordinatorBehindProxy())) {
+                    open.add(target, sendOnce(target, request));
+                }
+                OpenAttempts.Attempt ended = open.awaitNext(
+                        Math.min(remainingNanos(), retries.attempt().toNanos()));
+                if (ended == null) {
+                    passOverSilentNode();
+                    return null;
+                }
+                target = ended.node();
+                response = awaitResponse(ended.response(), Duration.ZERO);
             } catch (InterruptedException e) {
                 mayBeDone |= request.changes();
                 throw restoreInterruptAndCreateError();
@@ -246,6 +274,47 @@ final class ClusterHttpClient {
             return interpretResponse(response);
         }
 
+        private long remainingNanos() {
+            return endNanos - System.nanoTime();
+        }
+
+        private FailureOutcome outcome() {
+            return mayBeDone || (request.changes() && !open.isEmpty())
+                    ? FailureOutcome.UNKNOWN
+                    : FailureOutcome.NOT_DONE;
+        }
+
+        private void passOverSilentNode() {
+            if (silent == null) {
+                silent = target;
+                silentSince = System.nanoTime();
+            }
+            failedConnectsInARow = 0;
+            tlsFailuresInARow = 0;
+            redirectsInARow = 0;
+            target = nodes.nextAfter(target);
+        }
+
+        /**
+         * Returns whether the only known address belongs to a proxy for several nodes, and their term is new to this
+         * request. No other address can then lead to the successor of a frozen coordinator.
+         */
+        private boolean mayHaveNewCoordinatorBehindProxy() throws InterruptedException {
+            if (nodes.listInPreferredOrder().size() > 1) {
+                return false;
+            }
+            try {
+                JsonNode cluster = getFromNode(
+                        target, "/api/cluster", null, retries.minAttemptTime().dividedBy(2));
+                long before = termBehindProxy;
+                termBehindProxy = Math.max(before, cluster.path("term").asLong());
+                boolean isOneNode = Collections.frequency(parseMembers(cluster, target), target) == 1;
+                return cluster.path("nodes").size() > 1 && !isOneNode && termBehindProxy > before;
+            } catch (IOException e) {
+                return false;
+            }
+        }
+
         /**
          * Tries the next node after a failed TLS handshake, in which case the request was not sent. Throws once the
          * handshake has failed with every node, because waiting would not help.
@@ -266,13 +335,17 @@ final class ClusterHttpClient {
          */
         private Reply interpretResponse(HttpResponse<byte[]> response) throws SalesException {
             int status = response.statusCode();
+            lacksCoordinator = false;
             if (status == 307 || status == 308) {
                 followRedirect(response);
                 return null;
             }
             redirectsInARow = 0;
             if (status >= 200 && status < 300) {
-                Reply reply = new Reply(status, parseBody(response), mayBeDone);
+                Reply reply = new Reply(status, parseBody(response), outcome() == FailureOutcome.UNKNOWN);
+                if (silent != null && !silent.equals(target)) {
+                    reportSearchStarted();
+                }
                 nodes.setCoordinator(target);
                 if (searchingSince != 0) {
                     listener.onRequestCompleted(target, Duration.ofNanos(System.nanoTime() - searchingSince));
@@ -283,8 +356,9 @@ final class ClusterHttpClient {
             boolean unknown = problem.path("outcome").asText().equals(FailureOutcome.UNKNOWN.code());
             String message = extractMessage(problem, status);
             String reason = TextSanitizer.sanitize(problem.path("reason").asText(""));
+            lacksCoordinator = reason.equals("no-coordinator");
             long wait = status == 429 ? parseRetryAfterNanos(response, reason) : 0;
-            if (wait > 0 && wait < endNanos - System.nanoTime()) {
+            if (wait > 0 && wait < remainingNanos()) {
                 lastFailure = new AttemptFailure(target.toString(), reason, message);
                 reportSearchStarted();
                 sleep(wait);
@@ -301,14 +375,12 @@ final class ClusterHttpClient {
                 return null;
             }
             mayBeDone |= request.changes() && unknown;
-            if (status == 409 && request.conflictIsFinal() && !unknown) {
-                mayBeDone = false;
-            }
+            boolean isFinalConflict = status == 409 && request.conflictIsFinal() && !unknown;
             boolean sessionEnded =
                     status == 401 && request.token() != null && !reason.equals(SalesException.WRONG_LOGIN);
             throw new SalesException(
                     sessionEnded ? SalesException.Kind.SESSION_ENDED : SalesException.Kind.REFUSED,
-                    mayBeDone ? FailureOutcome.UNKNOWN : FailureOutcome.NOT_DONE,
+                    isFinalConflict ? FailureOutcome.NOT_DONE : outcome(),
                     status,
                     reason,
                     List.of(message),
@@ -366,8 +438,8 @@ final class ClusterHttpClient {
 
         private void reportSearchStarted() {
             if (searchingSince == 0) {
-                searchingSince = System.nanoTime();
-                listener.onSearchStarted(target);
+                searchingSince = silent == null ? System.nanoTime() : silentSince;
+                listener.onSearchStarted(silent == null ? target : silent);
             }
         }
 
@@ -384,11 +456,11 @@ final class ClusterHttpClient {
         private void backOff(int round) throws SalesException {
             long longest = retries.maxPauseAfter(round).toNanos();
             long drawn = longest / 2 + ThreadLocalRandom.current().nextLong(longest / 2 + 1);
-            long left = endNanos - System.nanoTime();
-            if (drawn >= left) {
+            if (drawn < remainingNanos()) {
+                sleep(drawn);
+            } else if (open.isEmpty()) {
                 throw createDeadlineError();
             }
-            sleep(drawn);
         }
 
         private void sleep(long nanos) throws SalesException {
@@ -401,10 +473,14 @@ final class ClusterHttpClient {
 
         private SalesException createDeadlineError() {
             String waited = retries.deadline().toMillis() + " ms";
+            if (!open.isEmpty() && !lacksCoordinator) {
+                lastFailure =
+                        new AttemptFailure(open.nodes().get(0).toString(), SalesException.TIMEOUT, "no answer yet");
+            }
             if (failedConnectsInARow < nodes.listInPreferredOrder().size()) {
                 return new SalesException(
                         SalesException.Kind.DEADLINE,
-                        mayBeDone ? FailureOutcome.UNKNOWN : FailureOutcome.NOT_DONE,
+                        outcome(),
                         0,
                         lastFailure.reason(),
                         List.of(waited, lastFailure.node(), lastFailure.message()),
@@ -422,8 +498,7 @@ final class ClusterHttpClient {
         }
 
         private SalesException createError(SalesException.Kind kind, int status, String... arguments) {
-            return new SalesException(
-                    kind, mayBeDone ? FailureOutcome.UNKNOWN : FailureOutcome.NOT_DONE, status, arguments);
+            return new SalesException(kind, outcome(), status, arguments);
         }
 
         private JsonNode parseBody(HttpResponse<byte[]> response) throws SalesException {

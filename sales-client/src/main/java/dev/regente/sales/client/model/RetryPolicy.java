@@ -7,8 +7,8 @@ import java.time.Duration;
  * another. When every node has failed once, a <em>round</em> is over, and the client pauses before the next round.
  *
  * @param deadline the time from the first attempt until the request fails
- * @param attempt how long one node may take to respond before the next node is tried; a frozen node delays a request by
- *     this time
+ * @param attempt how long one node may take to respond before the next node is tried too; a frozen node delays a
+ *     request by this time
  * @param firstPause the maximum pause after the first round; the maximum doubles with each further round
  * @param longestPause the limit at which the maximum pause stops growing
  */

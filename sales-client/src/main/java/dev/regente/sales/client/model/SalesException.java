@@ -14,6 +14,9 @@ public final class SalesException extends Exception {
     /** The server's error code for a wrong password. This error does not mean that the session has ended. */
     public static final String WRONG_LOGIN = "wrong-login";
 
+    /** The reason of a {@link Kind#DEADLINE} at which a node had received the request, but not finished it. */
+    public static final String TIMEOUT = "timeout";
+
     /**
      * The reasons for a failure. Each has a message in the view's resource bundles, whose arguments are listed in the
      * comments below.

@@ -67,7 +67,9 @@ public final class LocalizedMessages {
         if (!e.reason().isEmpty() && arguments.length > 0 && bundle.containsKey(known)) {
             arguments[arguments.length - 1] = bundle.getString(known);
         }
-        return formatMessage("error." + e.kind().name(), arguments);
+        boolean isTimeout =
+                e.kind() == SalesException.Kind.DEADLINE && e.reason().equals(SalesException.TIMEOUT);
+        return formatMessage(isTimeout ? "error.timeout" : "error." + e.kind().name(), arguments);
     }
 
     /**
