@@ -53,6 +53,11 @@ public final class DatabaseException extends RuntimeException {
         return retryable;
     }
 
+    /** Returns whether PostgreSQL has ended a statement at its time limit. */
+    public boolean isTimeout() {
+        return getCause() instanceof SQLException e && "57014".equals(e.getSQLState());
+    }
+
     /** Returns whether the disk is full, read-only or broken at this moment. */
     public boolean isDiskFailure() {
         return getCause() instanceof SQLException e && DISK_CODES.contains(e.getErrorCode() & PRIMARY_CODE);

@@ -14,7 +14,7 @@ import java.util.function.Function;
  * become idle.
  */
 final class ReadConnectionPool {
-    private static final int COUNT = 4;
+    private static final int COUNT = SalesDataReader.CONNECTIONS;
     private static final int WAIT_SECONDS = 10;
 
     private final BlockingQueue<StatementRunner> idle = new ArrayBlockingQueue<>(COUNT);

@@ -7,6 +7,9 @@ import java.util.function.Function;
 
 /** Read access to the state of the sales system, in a node's own file or in a shared database. Thread-safe. */
 public interface SalesDataReader extends AutoCloseable {
+    /** The number of reads that can run at the same time. */
+    int CONNECTIONS = 8;
+
     /**
      * Runs {@code query} and returns its result. Everything that the query reads comes from one consistent state of the
      * data.

@@ -28,7 +28,7 @@ public class SalesView {
             "SELECT id, seller, store, cents, date, date_given, product, note, voided_by, void_reason, voided_at, seq,"
                     + " original, payment, customer";
 
-    private static final String SALE = COLUMNS + " FROM sales ";
+    static final String SALE = COLUMNS + " FROM sales ";
 
     private static final String IN_CHAIN = " AND t.id IN (SELECT id FROM stores WHERE chain = ?)";
 
@@ -269,13 +269,6 @@ public class SalesView {
         return rankByTotals(RunningTotals.SELLER, period, "JOIN users n ON n.cpf = t.id", "t.id, n.name");
     }
 
-    /** Like {@link #rankSellers(Period)}, but only with the sales of one store or chain. */
-    public List<RankingRow> rankSellers(Scope scope, String id, Period period) {
-        return scope == Scope.NETWORK
-                ? rankSellers(period)
-                : rankByScanningSales("seller, users.name", ", users WHERE users.cpf = seller", scope, id, period, "");
-    }
-
     /** Returns all stores with a sale in the period, sorted by descending sum and then by name. */
     public List<RankingRow> rankStores(Period period) {
         return rankByTotals(RunningTotals.STORE, period, "JOIN stores n ON n.id = t.id", "t.id, n.name");
@@ -320,7 +313,7 @@ public class SalesView {
         SELLER(RunningTotals.SELLER, " AND seller = ?");
 
         private final String kind;
-        private final String salesCondition;
+        final String salesCondition;
 
         Scope(String kind, String salesCondition) {
             this.kind = kind;
@@ -372,44 +365,7 @@ public class SalesView {
         return statements.queryAll(sql.toString(), SalesView::readRankingRow, values.toArray());
     }
 
-    /** An optional field of a sale by which totals can be grouped. */
-    public enum GroupBy {
-        /** Groups by the payment method. */
-        PAYMENT,
-        /** Groups by the customer. */
-        CUSTOMER
-    }
-
-    /**
-     * Returns the total of each payment method or customer within a seller, store or chain, the largest sum first.
-     * Sales without this field are left out.
-     */
-    public List<RankingRow> sumByPaymentOrCustomer(GroupBy field, Scope scope, String id, Period period, int limit) {
-        String column = field.name().toLowerCase(java.util.Locale.ROOT);
-        return rankByScanningSales(
-                column + ", " + column, "WHERE " + column + " IS NOT NULL", scope, id, period, " LIMIT " + limit);
-    }
-
-    /**
-     * Builds a ranking by reading every sale of the period. This is needed when the precomputed totals do not cover the
-     * combination of filter and grouping, such as the sellers of one store.
-     */
-    private List<RankingRow> rankByScanningSales(
-            String columns, String where, Scope scope, String id, Period period, String limit) {
-        List<Object> values =
-                new ArrayList<>(List.of(period.from().toString(), period.to().toString()));
-        if (scope != Scope.NETWORK) {
-            values.add(id);
-        }
-        return statements.queryAll(
-                "SELECT " + columns + ", COUNT(*), SUM(cents) FROM sales " + where
-                        + " AND voided_by IS NULL AND date BETWEEN ? AND ?" + scope.salesCondition
-                        + " GROUP BY 1, 2 ORDER BY 4 DESC, 2, 1" + limit,
-                SalesView::readRankingRow,
-                values.toArray());
-    }
-
-    private static RankingRow readRankingRow(ResultSet row) throws SQLException {
+    static RankingRow readRankingRow(ResultSet row) throws SQLException {
         return new RankingRow(row.getString(1), row.getString(2), new Total(row.getLong(3), row.getLong(4)));
     }
 
@@ -417,26 +373,11 @@ public class SalesView {
 
     /** Returns at most {@code limit} sales, the latest date first, and within a day the last recorded first. */
     public List<ListedSale> listSales(SaleFilter filter, int limit) {
-        StringBuilder sql = new StringBuilder(SALE + "WHERE date BETWEEN ? AND ?");
-        List<Object> values = new ArrayList<>();
-        values.add(filter.period().from().toString());
-        values.add(filter.period().to().toString());
-        filter.seller().ifPresent(seller -> addCondition(sql, values, Scope.SELLER.salesCondition, seller.digits()));
-        filter.store().ifPresent(store -> addCondition(sql, values, Scope.STORE.salesCondition, store));
-        filter.chain().ifPresent(chain -> addCondition(sql, values, Scope.CHAIN.salesCondition, chain));
-        filter.voided().ifPresent(voided -> sql.append(" AND voided_by IS " + (voided ? "NOT NULL" : "NULL")));
-        filter.after().ifPresent(after -> {
-            addCondition(sql, values, " AND (date, seq) < (?, ?)", after.date().toString());
-            values.add(after.seq());
-        });
-        sql.append(" ORDER BY date DESC, seq DESC LIMIT " + limit);
-        return statements.queryAll(
-                sql.toString(), row -> new ListedSale(readSale(row), row.getLong(12)), values.toArray());
+        return new SalePages(statements, filter).read(limit);
     }
 
-    private static void addCondition(StringBuilder sql, List<Object> values, String condition, Object value) {
-        sql.append(condition);
-        values.add(value);
+    static ListedSale readListedSale(ResultSet row) throws SQLException {
+        return new ListedSale(readSale(row), row.getLong(12));
     }
 
     /**
@@ -444,10 +385,7 @@ public class SalesView {
      * were recorded. The server uses this to stream new sales to clients.
      */
     public List<ListedSale> listSalesRecordedAfter(long seq, int limit) {
-        return statements.queryAll(
-                SALE + "WHERE seq > ? ORDER BY seq LIMIT " + limit,
-                row -> new ListedSale(readSale(row), row.getLong(12)),
-                seq);
+        return statements.queryAll(SALE + "WHERE seq > ? ORDER BY seq LIMIT " + limit, SalesView::readListedSale, seq);
     }
 
     /**

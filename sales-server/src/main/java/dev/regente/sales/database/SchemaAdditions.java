@@ -8,6 +8,9 @@ import java.util.List;
  * schema version stays the same.
  */
 final class SchemaAdditions {
+    static final String VOIDED_INDEX =
+            "INDEX IF NOT EXISTS sales_voided ON sales (date, seq) WHERE voided_by IS NOT NULL";
+
     private static final List<String> COLUMNS = List.of("original", "payment", "customer");
     /**
      * The statements without their leading {@code CREATE}. {@code %1$s} is the SQL type for text, {@code %2$s} for a
@@ -17,6 +20,7 @@ final class SchemaAdditions {
             "INDEX IF NOT EXISTS sales_by_original ON sales (original) WHERE original IS NOT NULL",
             "INDEX IF NOT EXISTS sales_by_payment ON sales (date, payment) WHERE payment IS NOT NULL",
             "INDEX IF NOT EXISTS sales_by_customer ON sales (date, customer) WHERE customer IS NOT NULL",
+            VOIDED_INDEX,
             "TABLE IF NOT EXISTS imports (id %1$s PRIMARY KEY, file %1$s NOT NULL, by_whom %1$s NOT NULL,"
                     + " at_millis %2$s NOT NULL, voided_by %1$s, void_reason %1$s, voided_at %2$s)",
             "TABLE IF NOT EXISTS import_parts (import_id %1$s NOT NULL, first_seq %2$s NOT NULL, last_seq %2$s NOT NULL,"

@@ -5,6 +5,7 @@ import com.zaxxer.hikari.pool.HikariPool;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
@@ -26,6 +27,7 @@ import java.util.function.Function;
  * higher token. A command is acknowledged when its transaction commits, and is as durable as the database makes it.
  */
 public final class SharedDatabase implements SalesDataReader {
+    private static final QueuedLog LOG = QueuedLog.of(SharedDatabase.class);
     private static final int SCHEMA = 2;
     /** The advisory lock under which one node at a time creates the tables. */
     private static final long MIGRATION_LOCK = 0x52454745L;
@@ -140,6 +142,25 @@ public final class SharedDatabase implements SalesDataReader {
                         "the database of --store has schema version " + version + ", but this release needs version "
                                 + SCHEMA + "; run the release that created it, or use another database");
             }
+            addIndexOfVoidedSales(connection, statements);
+        }
+    }
+
+    /** Adds an index that releases up to 0.7 lack. The node works without it, so its user need not own the table. */
+    private void addIndexOfVoidedSales(Connection connection, StatementRunner statements) throws SQLException {
+        try {
+            statements.executeUpdate(connections.statementTimeoutSql());
+            statements.hasRows("SELECT pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
+            if (!statements.hasRows("SELECT 1 WHERE to_regclass('sales_voided') IS NOT NULL")) {
+                statements.executeUpdate("CREATE " + SchemaAdditions.VOIDED_INDEX);
+            }
+            connection.commit();
+        } catch (DatabaseException e) {
+            connection.rollback();
+            LOG.warn(
+                    "Lists of voided sales are slow until the owner of the tables runs: CREATE {} ({})",
+                    SchemaAdditions.VOIDED_INDEX,
+                    e.getMessage());
         }
     }
 

@@ -21,7 +21,7 @@ import org.postgresql.PGConnection;
  */
 final class SharedDatabasePools {
     private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.database.SharedConnections");
-    private static final int POOL_SIZE = 8;
+
     private static final int CONNECT_MILLIS = 5_000;
     /** The socket timeout, which is far longer than any statement of this program takes. */
     private static final int SOCKET_TIMEOUT_SECONDS = 30;
@@ -99,7 +99,7 @@ final class SharedDatabasePools {
     static HikariConfig createPoolSettings(String url) {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(url);
-        config.setMaximumPoolSize(POOL_SIZE);
+        config.setMaximumPoolSize(SalesDataReader.CONNECTIONS);
         config.setMinimumIdle(1);
         config.setConnectionTimeout(CONNECT_MILLIS);
         config.setPoolName("sales");

@@ -8,16 +8,21 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.sqlite.SQLiteConnection;
 
-/** Runs SQL statements on one database connection, and caches the prepared statements. Not thread-safe. */
+/** Runs SQL statements on one database connection, and caches the prepared statements. Only {@link #cancelQuery} is thread-safe. */
 final class StatementRunner implements AutoCloseable {
     private final Connection connection;
     private final Map<String, PreparedStatement> prepared = new HashMap<>();
+
+    /** The query that is running; null if there is none. */
+    private volatile Statement running;
 
     /** Converts the current row of a result set to an object. */
     interface Row<T> {
@@ -53,15 +58,41 @@ final class StatementRunner implements AutoCloseable {
     }
 
     <T> List<T> queryAll(String sql, Row<T> row, Object... values) {
-        try (ResultSet rows = prepareAndBind(sql, values).executeQuery()) {
-            List<T> found = new ArrayList<>();
-            while (rows.next()) {
-                found.add(row.read(rows));
+        try {
+            PreparedStatement statement = prepareAndBind(sql, values);
+            running = statement;
+            try (ResultSet rows = statement.executeQuery()) {
+                List<T> found = new ArrayList<>();
+                while (rows.next()) {
+                    found.add(row.read(rows));
+                }
+                return found;
+            } catch (SQLException e) {
+                // SQLite's driver cannot run a statement again after it has failed.
+                prepared.remove(sql).close();
+                throw e;
             }
-            return found;
         } catch (SQLException e) {
             throw new DatabaseException("a database query failed", e);
+        } finally {
+            running = null;
         }
+    }
+
+    /** Makes the running query fail, if there is one. */
+    void cancelQuery() {
+        Statement statement = running;
+        try {
+            if (statement != null) {
+                statement.cancel();
+            }
+        } catch (SQLException e) {
+            // The query has just ended, or runs to its end.
+        }
+    }
+
+    boolean isSqlite() {
+        return connection instanceof SQLiteConnection;
     }
 
     <T> Optional<T> queryFirst(String sql, Row<T> row, Object... values) {

@@ -12,6 +12,7 @@ import dev.regente.sales.http.node.ServerMetrics;
 import dev.regente.sales.log.SalesLogException;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -297,6 +298,13 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
             return Problem.of(log);
         } else if (cause instanceof RejectedExecutionException) {
             return Problem.unknownOutcome(503, "busy", "this node is overloaded or shutting down; try another node");
+        } else if (cause instanceof CancellationException) {
+            return Problem.of(400, "cut-short", "the connection ended before the response was ready");
+        } else if (cause instanceof DatabaseException database && database.isTimeout()) {
+            return Problem.unknownOutcome(
+                    503,
+                    "timeout",
+                    "the database did not answer in time; choose a shorter period, or raise socketTimeout in --store");
         } else if (cause instanceof DatabaseException) {
             LOG.error("{} {}: {}", exchange.method(), exchange.routePattern(), cause.getMessage());
             return Problem.unknownOutcome(

@@ -1,5 +1,7 @@
 package dev.regente.sales.http;
 
+import dev.regente.sales.database.SalesDataReader;
+import dev.regente.sales.database.ScannedRankings;
 import dev.regente.sales.http.access.AccountLimits;
 import dev.regente.sales.http.access.ClientIdentifier;
 import dev.regente.sales.http.access.OriginPolicy;
@@ -77,6 +79,10 @@ public final class SalesHttp implements AutoCloseable {
     private final Server server;
     private final ServerConnector connector;
     private final ThreadPoolExecutor workers;
+
+    /** Runs slow reports. They get half of the database's connections, so that sales and logins always find one. */
+    private final ThreadPoolExecutor scanners = createPool(SalesDataReader.CONNECTIONS / 2, "http-report");
+
     private final Optional<HttpsCertificateReloader> certificate;
     private final PasswordHasher passwords;
     private final NodeRoutes node;
@@ -108,14 +114,7 @@ public final class SalesHttp implements AutoCloseable {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS);
         threads.setName("http");
         threads.setDaemon(true);
-        workers = new ThreadPoolExecutor(
-                MAX_WORKERS,
-                MAX_WORKERS,
-                10,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(MAX_WAITING),
-                DaemonThreads.newDaemonFactory("http-worker"));
-        workers.allowCoreThreadTimeOut(true);
+        workers = createPool(MAX_WORKERS, "http-worker");
         Scheduler scheduler = new ScheduledExecutorScheduler("http-timeouts", true);
         server = new Server(threads, scheduler, null);
         BatchingExecutor shortTasks = new BatchingExecutor(threads);
@@ -141,7 +140,7 @@ public final class SalesHttp implements AutoCloseable {
                 settings.plainAllowed(),
                 services.log().secret(),
                 Map.of(ImportRoutes.PATH, ImportRoutes.DEADLINE));
-        SalesGateway api = new SalesGateway(services, limiter, workers, shortTasks);
+        SalesGateway api = new SalesGateway(services, limiter, workers, scanners, shortTasks);
         OriginPolicy origins = new OriginPolicy(services);
         PageRoutes pages = new PageRoutes(services, origins);
         passwords = new PasswordHasher(services.passwordCost());
@@ -170,6 +169,18 @@ public final class SalesHttp implements AutoCloseable {
             return true;
         });
         server.setHandler(handler);
+    }
+
+    private static ThreadPoolExecutor createPool(int size, String name) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                size,
+                size,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(MAX_WAITING),
+                DaemonThreads.newDaemonFactory(name));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     private ServerConnector createConnector(HttpSettings settings, BatchingExecutor shortTasks) {
@@ -243,7 +254,7 @@ public final class SalesHttp implements AutoCloseable {
         SaleRoutes sales = new SaleRoutes(services, api, metrics);
         BatchRoutes batches = new BatchRoutes(services, api);
         ListRoutes lists = new ListRoutes(api, services.database(), workers);
-        ReportRoutes reports = new ReportRoutes(api);
+        ReportRoutes reports = new ReportRoutes(api, new ScannedRankings());
         routes.addNonBlockingPost("/api/sales", routing.routeIdempotentToCoordinator(sales::recordSale))
                 .addPost("/api/sales/{id}/void", routing.routeToCoordinator(sales::voidSale))
                 .addPost("/api/batches", routing.routeIdempotentToCoordinator(batches::recordBatch))
@@ -290,6 +301,7 @@ public final class SalesHttp implements AutoCloseable {
             throw new IllegalStateException("Cannot stop the HTTP server: " + e.getMessage(), e);
         } finally {
             workers.shutdownNow();
+            scanners.shutdownNow();
             passwords.close();
         }
     }

@@ -216,4 +216,22 @@ class SharedDatabaseIT {
                     .hasValueSatisfying(why -> assertThat(why).contains("read-only"));
         }
     }
+
+    @Test
+    void indexThatEarlierReleasesLackIsAddedIfThatIsAllowed() throws Exception {
+        String url = PostgresFixture.url();
+        SharedDatabase.open(url, "test").close();
+        try (StatementRunner owner = new StatementRunner(DriverManager.getConnection(url))) {
+            owner.executeUpdate("DROP INDEX sales_voided");
+            String schema = owner.queryFirst("SELECT current_schema()", row -> row.getString(1))
+                    .orElseThrow();
+            owner.executeUpdate("CREATE ROLE no_owner; GRANT USAGE ON SCHEMA " + schema
+                    + " TO no_owner; GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO no_owner");
+            for (String options : List.of("&options=-c%20role=no_owner", "")) {
+                SharedDatabase.open(url + options, "test").close();
+                assertThat(owner.hasRows("SELECT 1 WHERE to_regclass('sales_voided') IS NOT NULL"))
+                        .isEqualTo(options.isEmpty());
+            }
+        }
+    }
 }

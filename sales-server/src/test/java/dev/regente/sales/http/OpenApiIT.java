@@ -98,7 +98,7 @@ class OpenApiIT {
         }
         // the reports stand in one table
         assertThat(registered.remove("GET /api/reports/")).isTrue();
-        new ReportRoutes(null)
+        new ReportRoutes(null, null)
                 .createRoutesByName()
                 .keySet()
                 .forEach(name -> registered.add("GET /api/reports/" + name));

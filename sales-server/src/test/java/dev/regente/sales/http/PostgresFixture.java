@@ -1,5 +1,6 @@
 package dev.regente.sales.http;
 
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SharedDatabase;
 import dev.regente.sales.log.LocalLog;
 import dev.regente.support.Postgres;
@@ -11,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 /** A real PostgreSQL for the tests of this JVM, and HTTP servers that use it, each with its own schema. */
 public final class PostgresFixture {
@@ -54,7 +56,11 @@ public final class PostgresFixture {
     }
 
     static HttpFixture open() {
-        SharedDatabase store = database();
+        return open(database(), UnaryOperator.identity());
+    }
+
+    /** Starts a server that reads through a wrapper of the store. */
+    static HttpFixture open(SharedDatabase store, UnaryOperator<SalesDataReader> wrapper) {
         LocalLog log = new LocalLog(store, payload -> {
             try {
                 return store.apply(TOKEN, List.of(payload)).get(0);
@@ -62,6 +68,6 @@ public final class PostgresFixture {
                 throw new IllegalStateException(e);
             }
         });
-        return new HttpFixture(store, log);
+        return new HttpFixture(wrapper.apply(store), log);
     }
 }

@@ -3,6 +3,7 @@ package dev.regente.sales.http.api;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.database.SalesView;
+import dev.regente.sales.database.ScannedRankings;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Period;
 import dev.regente.sales.domain.Role;
@@ -22,7 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The routes below {@code /api/reports/}, which give managers totals and rankings of sales. */
-public record ReportRoutes(SalesGateway api) {
+public record ReportRoutes(SalesGateway api, ScannedRankings rankings) {
+    private static final String ACTION = "see reports";
     private static final int MAX_SPANS = 4000;
     private static final int MAX_LINES = 100;
 
@@ -67,6 +69,10 @@ public record ReportRoutes(SalesGateway api) {
             requireName(view, of, id);
             return new Subject(of, toTotalsKey(of, id), period);
         }
+
+        ScannedRankings.Query groupBy(ScannedRankings.GroupBy field) {
+            return new ScannedRankings.Query(field, of, id, period);
+        }
     }
 
     /** Creates the route of each report. The key is the last part of the report's path, such as {@code best-seller}. */
@@ -76,13 +82,13 @@ public record ReportRoutes(SalesGateway api) {
         calls.put("store", createTotalReport("store", SalesView.Scope.STORE));
         calls.put("chain", createTotalReport("chain", SalesView.Scope.CHAIN));
         calls.put("network", createReportWithTotal((view, all) -> ResponseJson.newObject()));
-        calls.put("best-seller", createReportWithTotal(ReportRoutes::rankSellers, "store", "chain"));
+        calls.put("best-seller", this::reportBestSellers);
         calls.put("best-store", createReportWithTotal((view, all) -> toRankingJson(view.rankStores(all.period()))));
         calls.put("best-chain", createReportWithTotal((view, all) -> toRankingJson(view.rankChains(all.period()))));
         calls.put("by-day", exchange -> reportTotalsOverTime(exchange, "days", "date", false));
         calls.put("by-month", exchange -> reportTotalsOverTime(exchange, "months", "month", true));
-        calls.put("payments", createBreakdownReport("payments", SalesView.GroupBy.PAYMENT));
-        calls.put("customers", createBreakdownReport("customers", SalesView.GroupBy.CUSTOMER));
+        calls.put("payments", createBreakdownReport("payments", ScannedRankings.GroupBy.PAYMENT));
+        calls.put("customers", createBreakdownReport("customers", ScannedRankings.GroupBy.CUSTOMER));
         return calls;
     }
 
@@ -106,15 +112,16 @@ public record ReportRoutes(SalesGateway api) {
      * Creates the route of a report. Its response is the JSON that {@code details} returns, with the total of the
      * requested {@link Subject} added.
      */
-    private CoordinatorRouter.ReplyRoute createReportWithTotal(
-            BiFunction<SalesView, Subject, ObjectNode> details, String... filters) {
-        return exchange -> {
-            Subject asked = Subject.parse(exchange, filters);
-            return runReport(exchange, view -> {
-                Subject found = asked.resolveId(view);
-                SalesView.Total total = view.sumSales(found.of(), found.id(), found.period());
-                return ResponseJson.addTotal(details.apply(view, found), found.period(), total);
-            });
+    private CoordinatorRouter.ReplyRoute createReportWithTotal(BiFunction<SalesView, Subject, ObjectNode> details) {
+        return exchange -> api.readAsManager(exchange, ACTION, withTotal(Subject.parse(exchange), details));
+    }
+
+    private static Function<SalesView, Reply> withTotal(
+            Subject asked, BiFunction<SalesView, Subject, ObjectNode> details) {
+        return view -> {
+            Subject found = asked.resolveId(view);
+            SalesView.Total total = view.sumSales(found.of(), found.id(), found.period());
+            return Reply.ok(ResponseJson.addTotal(details.apply(view, found), found.period(), total));
         };
     }
 
@@ -122,12 +129,13 @@ public record ReportRoutes(SalesGateway api) {
      * Creates the route of a report that groups sales by payment method or by customer, and lists the 100 groups with
      * the highest totals. Sales that lack the field by which they are grouped are left out.
      */
-    private CoordinatorRouter.ReplyRoute createBreakdownReport(String list, SalesView.GroupBy by) {
+    private CoordinatorRouter.ReplyRoute createBreakdownReport(String list, ScannedRankings.GroupBy by) {
         BiFunction<SalesView, Subject, ObjectNode> lines = (view, subject) -> ResponseJson.createObjectWithList(
                 list,
-                view.sumByPaymentOrCustomer(by, subject.of(), subject.id(), subject.period(), MAX_LINES),
+                rankings.rank(view, subject.groupBy(by), MAX_LINES),
                 each -> ResponseJson.addTotal(ResponseJson.newObject().put("name", each.name()), each.total()));
-        return createReportWithTotal(lines, "seller", "store", "chain");
+        return exchange -> api.scanAsManager(
+                exchange, ACTION, withTotal(Subject.parse(exchange, "seller", "store", "chain"), lines));
     }
 
     /**
@@ -169,7 +177,7 @@ public record ReportRoutes(SalesGateway api) {
     }
 
     private CompletionStage<Reply> runReport(ClientExchange exchange, Function<SalesView, ObjectNode> query) {
-        return api.readAsManager(exchange, "see reports", view -> Reply.ok(query.apply(view)));
+        return api.readAsManager(exchange, ACTION, view -> Reply.ok(query.apply(view)));
     }
 
     /** Returns the key under which the totals of a seller, store or chain are stored. */
@@ -200,8 +208,19 @@ public record ReportRoutes(SalesGateway api) {
         };
     }
 
-    private static ObjectNode rankSellers(SalesView view, Subject subject) {
-        return toRankingJson(view.rankSellers(subject.of(), subject.id(), subject.period()));
+    /** Ranks the sellers. The running totals have their sums only for the whole business. */
+    private CompletionStage<Reply> reportBestSellers(ClientExchange exchange) {
+        Subject asked = Subject.parse(exchange, "store", "chain");
+        return asked.of() == SalesView.Scope.NETWORK
+                ? api.readAsManager(
+                        exchange,
+                        ACTION,
+                        withTotal(asked, (view, all) -> toRankingJson(view.rankSellers(all.period()))))
+                : api.scanAsManager(exchange, ACTION, withTotal(asked, this::rankSellersByScanning));
+    }
+
+    private ObjectNode rankSellersByScanning(SalesView view, Subject subject) {
+        return toRankingJson(rankings.rank(view, subject.groupBy(ScannedRankings.GroupBy.SELLER), Integer.MAX_VALUE));
     }
 
     /** Converts a ranking to JSON, and adds its winners: the first row and all rows with the same total. */

@@ -1,6 +1,7 @@
 package dev.regente.sales.http.api;
 
 import dev.regente.election.kernel.Value;
+import dev.regente.sales.database.CancellableQuery;
 import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Command;
@@ -33,20 +34,31 @@ public final class SalesGateway {
     private final SalesLog log;
     private final RateLimiter limiter;
     private final Executor workers;
+    private final Executor scanners;
     private final Executor decisionExecutor;
+
+    /** The newest format version that the log is known to have. It saves each sale a read of the database. */
+    private volatile long knownLayout = CommandCodec.VERSION;
 
     /**
      * Creates the gateway.
      *
      * @param workers runs database reads
+     * @param scanners runs the reads that may take long, on fewer threads than the database has connections
      * @param decisionExecutor runs the callbacks that receive a decision, which is the result of applying a command
      */
-    public SalesGateway(RouteContext services, RateLimiter limiter, Executor workers, Executor decisionExecutor) {
+    public SalesGateway(
+            RouteContext services,
+            RateLimiter limiter,
+            Executor workers,
+            Executor scanners,
+            Executor decisionExecutor) {
         this.services = services;
         this.database = services.database();
         this.log = services.log();
         this.limiter = limiter;
         this.workers = workers;
+        this.scanners = scanners;
         this.decisionExecutor = work -> {
             try {
                 decisionExecutor.execute(work);
@@ -108,14 +120,26 @@ public final class SalesGateway {
 
     /**
      * Authenticates the caller and runs a query on a consistent view of the database. The view is up to date, unless
-     * the request accepts stale data.
+     * the request accepts stale data. The query ends if the client disconnects.
      */
     public <T> CompletionStage<T> read(ClientExchange exchange, BiFunction<SalesView, AuthenticatedUser, T> query) {
+        return read(exchange, workers, query);
+    }
+
+    private <T> CompletionStage<T> read(
+            ClientExchange exchange, Executor threads, BiFunction<SalesView, AuthenticatedUser, T> query) {
         Value.Bytes session = exchange.requireSessionTokenHash();
-        Function<SalesView, T> work = view -> query.apply(view, validateSession(session, view.findLogin(session)));
+        CancellableQuery<T> work =
+                new CancellableQuery<>(view -> query.apply(view, validateSession(session, view.findLogin(session))));
+        exchange.onClientGone(() -> workers.execute(work::cancel));
         return exchange.staleDataAgeMillis().isPresent()
-                ? CompletableFuture.supplyAsync(() -> database.read(work), workers)
-                : readLinearizable(work);
+                ? CompletableFuture.supplyAsync(() -> database.read(work), threads)
+                : log.confirmRead().thenApplyAsync(any -> database.read(work), threads);
+    }
+
+    /** Like {@link #readAsManager}, for a query that may read every sale. Such queries delay only each other. */
+    <T> CompletionStage<T> scanAsManager(ClientExchange exchange, String action, Function<SalesView, T> query) {
+        return read(exchange, scanners, restrictToManagers(action, query));
     }
 
     /**
@@ -124,10 +148,15 @@ public final class SalesGateway {
      * @param action completes the error message "only a manager may ..."
      */
     <T> CompletionStage<T> readAsManager(ClientExchange exchange, String action, Function<SalesView, T> query) {
-        return read(exchange, (view, caller) -> {
+        return read(exchange, restrictToManagers(action, query));
+    }
+
+    private static <T> BiFunction<SalesView, AuthenticatedUser, T> restrictToManagers(
+            String action, Function<SalesView, T> query) {
+        return (view, caller) -> {
             caller.requireManager(action);
             return query.apply(view);
-        });
+        };
     }
 
     /** Runs a query on a view of the database that contains every write that was acknowledged before this call. */
@@ -185,8 +214,9 @@ public final class SalesGateway {
      * that it can. Returns empty if entries of that version are safe to write.
      */
     Optional<ClusterStatus.Node> findVoterUnableToRead(long layout) {
-        return layout <= CommandCodec.VERSION || database.read(SalesView::formatVersion) >= layout
-                ? Optional.empty()
-                : log.status().findVoterUnableToRead(layout);
+        if (layout > knownLayout) {
+            knownLayout = database.read(SalesView::formatVersion);
+        }
+        return layout <= knownLayout ? Optional.empty() : log.status().findVoterUnableToRead(layout);
     }
 }

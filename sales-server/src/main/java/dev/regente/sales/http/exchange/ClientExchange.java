@@ -37,6 +37,7 @@ public final class ClientExchange {
     private final SlowClientGuard slowClients;
     private final RouteTable.Match match;
     private final CompletableFuture<Void> answered = new CompletableFuture<>();
+    private final DisconnectWatch disconnects;
     private byte[] body;
     private Fields query;
     private Optional<Value.Bytes> session;
@@ -47,6 +48,7 @@ public final class ClientExchange {
         this.response = response;
         this.slowClients = slowClients;
         this.match = match;
+        this.disconnects = new DisconnectWatch(request);
     }
 
     // ---- the request
@@ -171,6 +173,14 @@ public final class ClientExchange {
         return request.getConnectionMetaData().getConnection().getEndPoint();
     }
 
+    /**
+     * Runs {@code action} twice a second from when the client has closed its connection until the response begins. The
+     * action must not block, and replaces an earlier one.
+     */
+    public void onClientGone(Runnable action) {
+        disconnects.start(action);
+    }
+
     // ---- the response
 
     public ClientExchange setHeader(String name, String value) {
@@ -230,6 +240,9 @@ public final class ClientExchange {
      *     ended or the client was too slow
      */
     public CompletionStage<Void> write(boolean last, byte[] part) {
+        if (disconnects.stop() && !response.isCommitted()) {
+            setHeader("Connection", "close");
+        }
         CompletableFuture<Void> written = new CompletableFuture<>();
         try {
             response.write(last, ByteBuffer.wrap(part), Callback.from(written, InvocationType.NON_BLOCKING));
@@ -253,6 +266,7 @@ public final class ClientExchange {
 
     /** Aborts the connection, so that the client does not mistake a partial response for a complete one. */
     public void abort(Throwable cause) {
+        disconnects.stop();
         answered.completeExceptionally(cause);
     }
 

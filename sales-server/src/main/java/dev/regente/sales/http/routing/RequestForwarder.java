@@ -47,6 +47,10 @@ public final class RequestForwarder {
     private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.http.Forwarding");
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A report may take long. The client decides how long to wait, and the request ends when the client leaves. */
+    private static final Duration REPORT_TIMEOUT = Duration.ofHours(1);
+
     private static final long WATCH_MILLIS = 100;
     private static final int MAX_ANSWER_BYTES = 4 * 1024 * 1024;
     private static final List<String> REQUEST_HEADERS = List.of("Authorization", "Content-Type", "Idempotency-Key");
@@ -136,7 +140,7 @@ public final class RequestForwarder {
         byte[] body = exchange.body();
         boolean readOnly = exchange.method().equals("GET");
         HttpRequest.Builder request = HttpRequest.newBuilder(buildTargetUri(exchange, coordinator))
-                .timeout(REQUEST_TIMEOUT.plus(extraTime.getOrDefault(exchange.path(), Duration.ZERO)))
+                .timeout(chooseTimeout(exchange.path()))
                 .header(HOPS_HEADER, Integer.toString(countHops(exchange) + 1))
                 .header(SECRET_HEADER, secret)
                 .method(exchange.method(), HttpRequest.BodyPublishers.ofByteArray(body));
@@ -152,11 +156,18 @@ public final class RequestForwarder {
         // the two is ignored.
         CompletableFuture<HttpResponse<InputStream>> answered = sent.thenApply(answer -> answer);
         abandonIfMoved(sent, answered, hasMoved);
+        exchange.onClientGone(() -> threads.execute(() -> sent.cancel(true)));
         return answered.thenAcceptAsync(answer -> relay(exchange, answer, readOnly), threads)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         Problem.unwrapCause(failure) instanceof CoordinatorMoved moved
                                 ? moved
                                 : toProblem(failure, readOnly)));
+    }
+
+    private Duration chooseTimeout(String path) {
+        return path.startsWith("/api/reports/")
+                ? REPORT_TIMEOUT
+                : REQUEST_TIMEOUT.plus(extraTime.getOrDefault(path, Duration.ZERO));
     }
 
     /** Polls until the response arrives, and abandons the request if the coordinator changes first. */

@@ -38,7 +38,7 @@ class SalesGatewayTest {
                     HttpFixture.BCRYPT_COST,
                     server.recentEvents,
                     Optional.empty());
-            SalesGateway api = new SalesGateway(services, null, Runnable::run, work -> {
+            SalesGateway api = new SalesGateway(services, null, Runnable::run, Runnable::run, work -> {
                 throw new RejectedExecutionException();
             });
             CompletableFuture<Void> gate = server.log.hold();
