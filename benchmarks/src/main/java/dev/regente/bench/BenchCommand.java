@@ -6,6 +6,7 @@ import dev.regente.bench.election.DeploymentBench;
 import dev.regente.bench.election.FailoverBench;
 import dev.regente.bench.election.IdleBench;
 import dev.regente.bench.election.ManyElectionsBench;
+import dev.regente.bench.sales.AgeBench;
 import dev.regente.bench.sales.ChaosBench;
 import dev.regente.bench.sales.ImportBench;
 import dev.regente.bench.sales.MisbehavingClientsBench;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Spec;
             ChaosBench.class,
             ImportBench.class,
             VolumeBench.class,
+            AgeBench.class,
             MisbehavingClientsBench.class,
             HelpCommand.class
         },
@@ -44,6 +46,6 @@ public final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "name a benchmark to run: failover, database, rest, cold, deploy, elections, sales, import, chaos, volume or crowd");
+                "name a benchmark to run: failover, database, rest, cold, deploy, elections, sales, import, chaos, volume, age or crowd");
     }
 }
