@@ -185,8 +185,10 @@ class ArchitectureTest {
                 "ElectionDriver",
                 "ClockJumpGrace",
                 "NetworkSettings",
+                "WorkPause",
                 "ElectionState",
                 "LeaderTaskRunner",
+                "StopSignal",
                 "VotingReport",
                 "Callbacks",
                 "CompositeMetrics");

@@ -111,7 +111,7 @@ class ElectionLogIT {
     }
 
     @Test
-    void shutdownThatCannotWaitForTheTaskSaysSo() throws Exception {
+    void taskThatOutlastsItsLeadershipIsLoggedWithItsStack() throws Exception {
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
         String peers = LoopbackPorts.peers(2);
         Semaphore mayReturn = new Semaphore(0);
@@ -134,11 +134,32 @@ class ElectionLogIT {
             await(() -> !working.isEmpty());
             Election leader = nodes.get(working.iterator().next() - 1);
             leader.control().isolate(true);
-            leader.close();
+            await(() -> log.toString(StandardCharsets.UTF_8)
+                    .matches("(?s).*WARN[^\n]*no candidate until it has.*acquireUninterruptibly.*"));
         } finally {
             mayReturn.release(1000);
         }
-        assertThat(log.toString(StandardCharsets.UTF_8)).containsPattern("WARN.*whileLeader task is still running");
+    }
+
+    @Test
+    void replacedCallbacksUnusedAddressAndReturnedTaskAreLogged() throws Exception {
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        SQLiteDataSource database = new SQLiteDataSource();
+        database.setUrl("jdbc:sqlite:" + directory.resolve("leases.db"));
+        nodes.add(Election.builder("twice")
+                .register(JdbcRegister.of(database).withoutPort())
+                .advertise("https://orders.example.org")
+                .onRevoked((lead, reason) -> {})
+                .onElected(lead -> {})
+                .onElected(lead -> {})
+                .whileLeader(lead -> new Semaphore(0).acquire())
+                .whileLeader(lead -> {})
+                .build()
+                .start());
+        await(() -> log.toString(StandardCharsets.UTF_8).contains("task has returned by itself"));
+        assertThat(log.toString(StandardCharsets.UTF_8))
+                .contains("onElected was called again", "whileLeader was called again", "followers will not learn")
+                .doesNotContain("onRevoked was called again");
     }
 
     @Test

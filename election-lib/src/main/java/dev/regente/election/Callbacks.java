@@ -9,8 +9,10 @@ import dev.regente.election.members.MembershipPermissions;
 import dev.regente.election.protocol.ElectionAsk;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -67,6 +69,7 @@ final class Callbacks {
     /** The requests that the election's state machine receives at each start, before any network message. */
     final List<ElectionAsk> firstRequests = new ArrayList<>();
 
+    private final Set<String> calledSetters = new HashSet<>();
     private @Nullable Duration lastPause;
     private volatile @Nullable String electedFailure;
 
@@ -137,14 +140,25 @@ final class Callbacks {
         }
     }
 
+    /** Returns the argument of a builder's method that keeps only one, and warns if it replaces an earlier one. */
+    <T> T checkSingle(T callback, String method) {
+        Objects.requireNonNull(callback, method);
+        if (!calledSetters.add(method)) {
+            LOG.warn(
+                    "{} was called again on this builder, so the earlier function is replaced and will never run. Pass one function that does both",
+                    method);
+        }
+        return callback;
+    }
+
     void setTask(LeaderTask work, Duration limit) {
         Durations.checkSettingRange(limit, "time to wait for the whileLeader task");
-        task = Objects.requireNonNull(work, "whileLeader");
+        task = checkSingle(work, "whileLeader");
         taskLimit = limit;
     }
 
     void setEligibilityCheck(EligibilityCheck question, Duration every, Duration atMost) {
-        Objects.requireNonNull(question, "eligibleWhen");
+        checkSingle(question, "eligibleWhen");
         check = new EligibilityWatch.Check(() -> toObjection(question.check()), every, atMost);
     }
 
@@ -175,7 +189,7 @@ final class Callbacks {
      * uncaught exception on the event loop would stop the node.
      */
     void setTrace(Consumer<String> lines) {
-        Objects.requireNonNull(lines, "trace");
+        checkSingle(lines, "trace");
         AtomicBoolean over = new AtomicBoolean();
         trace = line -> {
             try {

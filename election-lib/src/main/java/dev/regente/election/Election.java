@@ -183,7 +183,8 @@ public final class Election implements LeaderElection, AutoCloseable {
      * Stops this election, and releases the leadership so that another node can take over without waiting for the lease
      * to expire. If this election belongs to an {@link ElectionNode}, that node continues with its other elections.
      *
-     * <p>This method first waits for a {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task}. It then waits up to 5 seconds for the election to stop. Unless it is called from a callback, it waits
+     * <p>This method first waits for a {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task}, even if the lease
+     * is lost. It then waits up to 5 seconds for the election to stop. Unless it is called from a callback, it waits
      * up to 5 more seconds for the callbacks. It waits even if the calling thread is interrupted. Afterwards this node
      * does not lead, and no callback starts except a pending {@code onRevoked}. May be called more than once; a call
      * before {@link #start} prevents the start.
@@ -197,7 +198,7 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     /**
      * Explains the state of the election: why this node leads, which node leads and since when, or why there is no
-     * leader. The explanation also gives the state of each connection, and reports a stuck callback. Returns
+     * leader. The explanation also gives the state of each connection, and reports a stuck callback or task. Returns
      * {@code does-not-answer} if the event loop does not answer within a second.
      *
      * <p>{@link Explanation#toSentence} gives the result in plain English.

@@ -410,12 +410,14 @@ public final class ElectionBuilder {
 
     /**
      * Sets the leader's work. The task runs on a thread of its own for each leadership, after {@link #onElected}, and is
-     * interrupted when the leadership is lost or about to be given up. Two never run at once.
+     * asked to stop when the leadership is lost or about to be given up: by {@link Lead#isStopRequested}, an interrupt
+     * and {@link Lead#onStop}. Two never run at once. A second call replaces the task, with a warning.
      *
      * <p>Before a shutdown, a transfer or a step-down, the node renews its lease until the task has returned, so the
      * successor's work does not overlap with it. After 30 seconds a warning shows the task's stack; a transfer is then
-     * refused, and anything else proceeds. If a transfer is refused, the task starts again once it has returned. A lost
-     * lease waits for nothing, and neither does a call that the task itself makes.
+     * refused, and anything else proceeds. If a transfer is refused, the task starts again once it has returned. A call
+     * that the task itself makes does not wait for it. Nor does the successor after a lost lease, but this node is no
+     * candidate until the task has returned.
      *
      * <p>If the task returns by itself, the node goes on leading. If it throws, the node steps down, with the back-off of
      * {@link #stepDownWhenOnElectedFails()}.
@@ -441,7 +443,7 @@ public final class ElectionBuilder {
      */
     public ElectionBuilder onElected(Consumer<Lead> callback) {
         singleElectionMethods.add("onElected");
-        callbacks.elected = Objects.requireNonNull(callback, "onElected");
+        callbacks.elected = callbacks.checkSingle(callback, "onElected");
         return this;
     }
 
@@ -475,7 +477,7 @@ public final class ElectionBuilder {
      */
     public ElectionBuilder onRevoked(BiConsumer<Lead, RevokeReason> callback) {
         singleElectionMethods.add("onRevoked");
-        callbacks.revoked = Objects.requireNonNull(callback, "onRevoked");
+        callbacks.revoked = callbacks.checkSingle(callback, "onRevoked");
         return this;
     }
 
@@ -487,14 +489,14 @@ public final class ElectionBuilder {
      */
     public ElectionBuilder onClockJump(ClockJumpHandler handler) {
         singleElectionMethods.add("onClockJump");
-        callbacks.clockJump = Objects.requireNonNull(handler, "onClockJump");
+        callbacks.clockJump = callbacks.checkSingle(handler, "onClockJump");
         return this;
     }
 
     /** Sets the function to call on the callback thread when the known leader changes. */
     public ElectionBuilder onLeaderChanged(Consumer<Leadership> callback) {
         singleElectionMethods.add("onLeaderChanged");
-        callbacks.leaderChanged = Objects.requireNonNull(callback, "onLeaderChanged");
+        callbacks.leaderChanged = callbacks.checkSingle(callback, "onLeaderChanged");
         return this;
     }
 
@@ -666,6 +668,15 @@ public final class ElectionBuilder {
         checkArgument(
                 attachments.isEmpty(), "attach: other kernels need fixed peers, and cannot be used with a lease store");
         checkArgument(role == null || role == Roster.Role.VOTER, "role: " + ElectionConfig.ALL_MAY_LEAD);
+        boolean connects =
+                store.settings().hasPort() && (store.settings().keepsKey() || !security.equals(Security.NONE));
+        if (callbacks.service != null && !connects) {
+            ElectionDriver.LOG.warn(
+                    "advertise: followers will not learn this node's address, because it has no connections to them. {}",
+                    store.settings().hasPort()
+                            ? "Give all nodes a shared key, and let them open a port"
+                            : "Let all nodes open a port");
+        }
         // A placeholder: the lease store assigns the real number at the start.
         NodeId any = NodeId.of(1);
         String listens = bind == null ? "0.0.0.0:0" : bind;

@@ -116,6 +116,21 @@ public final class ElectionControl {
                 : OptionalInt.empty();
     }
 
+    /**
+     * Makes every transfer, step-down and shutdown wait for {@code work}, whoever begins it. This is for frameworks that
+     * run the leader's work on their own threads; applications use {@link ElectionBuilder#whileLeader(LeaderTask)}. May
+     * be called before or after the start. Adding the same work again changes nothing.
+     *
+     * @throws IllegalStateException at {@link Safety#CLASSIC}
+     */
+    public void waitFor(PausableWork work) {
+        if (local.config().safety() == Safety.CLASSIC) {
+            throw new IllegalStateException(
+                    "waitFor: at the safety level classic a successor does not wait for the leader; use tokens or leased");
+        }
+        local.state.pausableWork.add(Objects.requireNonNull(work, "work"));
+    }
+
     /** Sends a request to the election. Returns false if the node does not run. */
     public boolean request(ElectionRequest request) {
         // Check the value here, because an exception on the loop would stop the node.

@@ -27,9 +27,11 @@ import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.Store;
 import dev.regente.election.wire.ElectionCodec;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -53,11 +55,6 @@ class ElectionDriver implements KernelSetup.Listener {
      */
     private static final long REVOKED_MILLIS = 3_000;
 
-    /** The reason for a transfer that was refused because the leader's task has not returned. */
-    private static final String TASK_RUNS = "the-task-has-not-returned";
-
-    private static final String TRANSFER_REFUSED = "the leadership is not transferred";
-
     /**
      * The dependencies of a driver.
      *
@@ -76,6 +73,8 @@ class ElectionDriver implements KernelSetup.Listener {
 
     private final Callbacks callbacks;
     private final LongFunction<Explanation> kernelState;
+    /** The requests that wait for the leader's work. Used on the event loop only. */
+    private final Set<Ask> waitingRequests = new HashSet<>();
 
     // These fields are set once, by bind(), before other threads see this object.
     private NodeLoop loop;
@@ -147,7 +146,8 @@ class ElectionDriver implements KernelSetup.Listener {
                 config.safety() == Safety.LEASED ? callbacks.clockJump : null,
                 loop::runOnLoop,
                 nanos -> ask(new ElectionAsk.ClockGap(nanos)));
-        objections = new EligibilityCombiner(checks, state::isLeading, this::askAfterTask);
+        objections =
+                new EligibilityCombiner(checks, state::isLeading, ask -> askAfterWork(ask, Thread.currentThread()));
         if (previous != null) {
             objections.inheritRequestFrom(previous.objections);
         }
@@ -168,14 +168,28 @@ class ElectionDriver implements KernelSetup.Listener {
         state.onStarted(NanoClock.nanos());
         // The eligibility checks start after the kernel, but before its first disk write has completed. The node
         // therefore cannot become a candidate before they have started.
-        loop.runOnLoop(objections::start);
+        loop.runOnLoop(this::startEligibilityChecks);
         callbacks.firstRequests.forEach(first -> host.request(() -> first));
     }
 
     /** Begins to call the eligibility checks, and passes the first requests to a named election. Called on the event loop. */
     void onOpened() {
-        objections.start();
+        startEligibilityChecks();
         callbacks.firstRequests.forEach(this::ask);
+    }
+
+    private void startEligibilityChecks() {
+        objections.start();
+        checkForLeftOverTask();
+    }
+
+    private void checkForLeftOverTask() {
+        objections.setLeftOverTask(state.task.isLeftOver());
+    }
+
+    /** Makes this node a candidate again. Thread-safe. */
+    void onLeftOverTaskEnded() {
+        loop.runOnLoop(this::checkForLeftOverTask);
     }
 
     /** Releases the leadership, and stops the kernel and the eligibility checks. Called on the event loop. */
@@ -205,37 +219,43 @@ class ElectionDriver implements KernelSetup.Listener {
 
     /** Queues a request for the kernel. Returns false if the node has stopped. */
     boolean queueRequest(ElectionRequest request) {
-        if (!state.task.mustBeAwaited()) {
-            return host.request(() -> toKernelRequest(request));
-        }
+        Thread requester = Thread.currentThread();
         return host.request(() -> {
-            requestNow(request);
+            askAfterWork(toKernelRequest(request), requester);
             return null;
         });
     }
 
-    /** Passes a request to the kernel. One that would end the leadership first waits for the leader's task to return. */
-    private void askAfterTask(Ask ask) {
-        boolean isTransfer = ask instanceof ElectionAsk.HandOff;
-        if (callbacks.task == null || !state.isLeading() || !(isTransfer || ask instanceof ElectionAsk.StepDown)) {
+    /** Passes a request to the kernel. One that would end the leadership first waits for the leader's work to end. */
+    private void askAfterWork(Ask ask, Thread requester) {
+        boolean endsLeadership = ask instanceof ElectionAsk.HandOff || ask instanceof ElectionAsk.StepDown;
+        if (!endsLeadership || !state.hasWork() || !state.isLeading()) {
             ask(ask);
-            return;
+        } else if (waitingRequests.add(ask)) {
+            WorkPause pause = new WorkPause(state, requester);
+            ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
+                Ask decision = awaitWork(ask, pause);
+                loop.submit(() -> {
+                            waitingRequests.remove(ask);
+                            ask(decision);
+                            return true;
+                        })
+                        .join();
+                pause.resume();
+            });
         }
-        state.task.pause();
-        ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
-            boolean proceeds =
-                    state.task.awaitReturn(isTransfer ? TRANSFER_REFUSED : "the node steps down now") || !isTransfer;
-            loop.submit(() -> {
-                        ask(
-                                proceeds
-                                        ? ask
-                                        : new ElectionAsk.DeclineHandOff(
-                                                ((ElectionAsk.HandOff) ask).target(), TASK_RUNS));
-                        return true;
-                    })
-                    .join();
-            state.task.resume();
-        });
+    }
+
+    /** Waits for the paused work, and returns the request, or the refusal of a transfer whose work has not ended. */
+    private static Ask awaitWork(Ask ask, WorkPause pause) {
+        if (ask instanceof ElectionAsk.HandOff transfer) {
+            // The reason is sent to the target, so it is a short code and not the application's text.
+            return pause.awaitBeforeTransfer().isEmpty()
+                    ? ask
+                    : new ElectionAsk.DeclineHandOff(transfer.target(), WorkPause.TASK_RUNS);
+        }
+        pause.awaitBeforeStepDown();
+        return ask;
     }
 
     /**
@@ -243,7 +263,7 @@ class ElectionDriver implements KernelSetup.Listener {
      * Called on the event loop.
      */
     void requestNow(ElectionRequest request) {
-        askAfterTask(toKernelRequest(request));
+        askAfterWork(toKernelRequest(request), Thread.currentThread());
     }
 
     private Ask toKernelRequest(ElectionRequest request) {
@@ -262,7 +282,9 @@ class ElectionDriver implements KernelSetup.Listener {
                         lead,
                         failed,
                         Durations.format(pause));
-                ask(new ElectionAsk.StepDown(Durations.toClampedNanos(pause), failed + " failed"));
+                askAfterWork(
+                        new ElectionAsk.StepDown(Durations.toClampedNanos(pause), failed + " failed"),
+                        Thread.currentThread());
             }
         });
     }
@@ -283,26 +305,21 @@ class ElectionDriver implements KernelSetup.Listener {
             }
             return result;
         };
-        boolean awaitsTask = state.task.mustBeAwaited();
-        CompletableFuture<Optional<HandOffResult>> atOnce = awaitsTask ? null : loop.submit(transfer);
-        if (awaitsTask) {
-            state.task.pause();
-        }
+        WorkPause pause = new WorkPause(state, Thread.currentThread());
+        CompletableFuture<Optional<HandOffResult>> atOnce = pause.mayBlock() ? null : loop.submit(transfer);
         // Use a new thread: the application may have blocked every pool, and the code that it chains to the future may
         // block too.
         ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
-            CompletableFuture<Optional<HandOffResult>> decision = atOnce;
-            if (awaitsTask) {
-                decision = state.task.awaitReturn(TRANSFER_REFUSED)
-                        ? loop.submit(transfer)
-                        : CompletableFuture.completedFuture(Optional.of(new HandOffResult(false, target, TASK_RUNS)));
-            }
+            CompletableFuture<Optional<HandOffResult>> decision = atOnce != null
+                    ? atOnce
+                    : pause.awaitBeforeTransfer()
+                            .map(refusal -> CompletableFuture.completedFuture(
+                                    Optional.of(new HandOffResult(false, target, refusal))))
+                            .orElseGet(() -> loop.submit(transfer));
             String why = ThreadUtils.await(decision, ThreadUtils.LIMIT_MILLIS) ? "stopped" : "does-not-answer";
             decision.complete(Optional.empty());
             HandOffResult result = decision.join().orElse(new HandOffResult(false, target, why));
-            if (awaitsTask) {
-                state.task.resume();
-            }
+            pause.resume();
             if (result.done() && followsRevoked) {
                 ThreadUtils.await(answer, REVOKED_MILLIS);
             }
@@ -324,12 +341,17 @@ class ElectionDriver implements KernelSetup.Listener {
             return;
         }
         if (notice instanceof ElectionNotice.HandOffWanted it && !config.asksBeforeHandOff()) {
-            // The kernel has asked only because of the leader's task, and not for the application's consent.
-            askAfterTask(new ElectionAsk.HandOff(it.target()));
+            // The kernel has asked only because of the leader's work, and not for the application's consent.
+            askAfterWork(new ElectionAsk.HandOff(it.target()), Thread.currentThread());
             return;
         }
         ElectionEvent event = state.onNotice(notice, nanos);
-        if (notice instanceof ElectionNotice.Elected) {
+        if (notice instanceof ElectionNotice.Revoked) {
+            checkForLeftOverTask();
+        } else if (notice instanceof ElectionNotice.Elected && state.task.isLeftOver()) {
+            // The campaign was won before the kernel learned of the task.
+            ask(new ElectionAsk.StepDown(0, WorkPause.TASK_RUNS));
+        } else if (notice instanceof ElectionNotice.Elected) {
             objections.onElected();
         } else if (notice instanceof ElectionNotice.LeaderChanged) {
             onLeaderChanged.run();

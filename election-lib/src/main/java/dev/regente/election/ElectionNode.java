@@ -77,7 +77,7 @@ public final class ElectionNode implements AutoCloseable {
     /**
      * Explains the state of this node. The key of the result is {@code runs}, {@code halted} (with the elections whose
      * votes cannot be stored), {@code does-not-answer} (the event loop did not answer within a second),
-     * {@code callback-stuck}, {@code stopped} or {@code not-started}. With {@code runs}, the detail {@code notOpenElsewhere}
+     * {@code callback-stuck}, {@code task-stuck}, {@code stopped} or {@code not-started}. With {@code runs}, the detail {@code notOpenElsewhere}
      * lists the elections that {@linkplain Explanation#NOT_OPEN_ON wait for other nodes to open them}, if there are any.
      */
     public Explanation explain() {

@@ -11,6 +11,8 @@ import dev.regente.election.runtime.CallbackThread;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ final class ElectionState {
 
     final Callbacks callbacks;
     final LeaderTaskRunner task;
+    final Set<PausableWork> pausableWork = new CopyOnWriteArraySet<>();
 
     private final BiConsumer<Lead, Duration> giveUp;
     /** Notified when {@link #ownLead}, {@link #leadership} or {@link #leftReason} changes, for {@link #awaitLeader}. */
@@ -46,6 +49,7 @@ final class ElectionState {
     private volatile CallbackThread thread;
     private volatile @Nullable OwnLeadership ownLead;
     private volatile Leadership leadership = NO_LEADER;
+    private volatile boolean holdsLeadership;
     private volatile @Nullable String stopped;
     /**
      * Why this node has left the election; null while it takes part. After leaving it reports no leader, whatever its
@@ -93,18 +97,29 @@ final class ElectionState {
      * Creates the state of an election that has no leader yet.
      *
      * @param name the name of the election; empty if it is the only one of its node
+     * @param onLeftOverTaskEnded is called when the task of a lost leadership has returned
      */
-    ElectionState(String name, Callbacks callbacks, StepDown stepDown) {
+    ElectionState(String name, Callbacks callbacks, StepDown stepDown, Runnable onLeftOverTaskEnded) {
         this.callbacks = callbacks;
         this.giveUp = (lead, pause) -> stepDown.afterFailure(lead, pause, "onElected");
         this.task = new LeaderTaskRunner(
                 name,
                 callbacks,
-                () -> findValidLead() != null,
-                (lead, pause) -> stepDown.afterFailure(lead, pause, "whileLeader"));
+                (lead, pause) -> stepDown.afterFailure(lead, pause, "whileLeader"),
+                onLeftOverTaskEnded);
     }
 
     // --- on any thread
+
+    /** Returns whether the application has work that must end before this node gives up the leadership. */
+    boolean hasWork() {
+        return callbacks.task != null || !pausableWork.isEmpty();
+    }
+
+    /** Returns whether this node leads as far as the event loop knows. It stays true during a change of the token. */
+    boolean holdsLeadership() {
+        return holdsLeadership && !hasLeft();
+    }
 
     @Nullable
     Lead findValidLead() {
@@ -146,6 +161,7 @@ final class ElectionState {
             leaseEnd = callbackThread.createTimer(this::revokeIfLeaseExpired);
         }
         thread = callbackThread;
+        holdsLeadership = false;
         ownLead = null;
         leadership = NO_LEADER;
         lastExplanation = null;
@@ -247,6 +263,7 @@ final class ElectionState {
             if (hasLeft()) {
                 lead.end();
             }
+            holdsLeadership = true;
             ownLead = own;
             changed.notifyAll();
         }
@@ -308,7 +325,12 @@ final class ElectionState {
             return;
         }
         ended.end();
-        task.end();
+        if (reason == RevokeReason.RENEWED) {
+            task.endForNewToken();
+        } else {
+            holdsLeadership = false;
+            task.end();
+        }
         if (ownLead != null && ownLead.lead() == ended) {
             ownLead = null;
         }
@@ -371,6 +393,7 @@ final class ElectionState {
             current.lead().end();
             ownLead = null;
         }
+        holdsLeadership = false;
         task.end();
         leadership = NO_LEADER;
         Runnable queueCallback = revokeAfterFailure;

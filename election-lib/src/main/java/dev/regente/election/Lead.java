@@ -36,6 +36,16 @@ public final class Lead {
     /** The latest expiry time that this leadership has ever had. */
     private volatile long leaseEndNanos;
 
+    /** The signal of the latest run of the leader's task; null if an election has started no task for this leadership. */
+    private volatile @Nullable StopSignal stop;
+
+    /** A hook that was added with {@link #onStop}. */
+    public interface StopHook extends AutoCloseable {
+        /** Removes the hook without running it. */
+        @Override
+        void close();
+    }
+
     /**
      * The expiry time on the monotonic clock and on the wall clock. The wall clock is needed because the monotonic
      * clock may stand still while a machine is suspended.
@@ -59,6 +69,7 @@ public final class Lead {
     private Lead(long token, Supplier<Duration> timeLeft) {
         this.token = token;
         this.timeLeft = timeLeft;
+        this.stop = new StopSignal();
         this.clock = NanoClock::nanos;
         this.wallMillis = NanoClock::wallMillis;
     }
@@ -156,6 +167,62 @@ public final class Lead {
             throw new NotLeaderException("the " + this + " is over");
         }
         work.run(token);
+    }
+
+    /**
+     * Returns whether the {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task} should return, because this
+     * leadership is over or about to be given up. Unlike an interrupt, this flag cannot be swallowed. It is cleared only
+     * when the task starts again after a refused transfer.
+     */
+    public boolean isStopRequested() {
+        StopSignal signal = stop;
+        return (signal != null && signal.isRequested()) || !isValid();
+    }
+
+    /**
+     * Adds a hook that runs when the leader's task is asked to stop. Use it to close what an interrupt does not end,
+     * such as a socket or a JDBC call. Hooks run once, the newest first, on a thread of their own, and the node waits for
+     * them as for the task. They do not run after the task has ended by itself.
+     *
+     * @return the means to remove the hook, which a task that adds one in each round must use
+     * @throws InterruptedException if the task has been asked to stop already; the hook has then run on this thread
+     * @throws IllegalStateException if the election has started no {@code whileLeader} task for this leadership
+     */
+    public StopHook onStop(AutoCloseable hook) throws InterruptedException {
+        Objects.requireNonNull(hook, "hook");
+        StopSignal signal = stop;
+        if (signal == null) {
+            throw new IllegalStateException("onStop needs a running whileLeader task: call it there, or use onRevoked");
+        }
+        if (!signal.add(hook)) {
+            Thread.interrupted();
+            InterruptedException stopped = new InterruptedException("the leader's task has been asked to stop");
+            try {
+                hook.close();
+            } catch (Exception e) {
+                stopped.addSuppressed(e);
+            }
+            throw stopped;
+        }
+        return () -> signal.remove(hook);
+    }
+
+    /**
+     * Sets {@link #isStopRequested} on a leadership that {@link #of} or {@link #lasting} has created.
+     *
+     * @return an object whose {@code close()} runs the {@linkplain #onStop hooks}, and throws their first exception
+     * @throws IllegalStateException if this leadership belongs to an {@link Election}
+     */
+    public AutoCloseable requestStop() {
+        if (timeLeft == null) {
+            throw new IllegalStateException("only its election can stop the " + this + ": call stepDown or handOff");
+        }
+        stop.request();
+        return stop::runHooks;
+    }
+
+    void setStopSignal(StopSignal signal) {
+        stop = signal;
     }
 
     long tokenOrZero() {

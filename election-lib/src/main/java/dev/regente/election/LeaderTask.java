@@ -4,10 +4,10 @@ package dev.regente.election;
 @FunctionalInterface
 public interface LeaderTask {
     /**
-     * Works until the thread is interrupted, and then returns or throws {@link InterruptedException}.
+     * Works until it is {@linkplain Lead#isStopRequested asked to stop}, and then returns or throws {@link InterruptedException}.
      *
      * @param lead the leadership, whose token goes with every write. It stays valid while the node waits for this method
-     *     to return, so a loop must also end on an interrupt
+     *     to return, so {@link Lead#isValid} cannot end a loop
      */
     void run(Lead lead) throws Exception;
 }

@@ -5,55 +5,122 @@ import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.ThreadUtils;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link LeaderTask} of one election, on one thread at a time. Whoever is about to give up the leadership calls
- * {@link #pause}, {@link #awaitReturn} and finally {@link #resume}. Without a task, all methods return at once.
+ * Runs the {@link LeaderTask} of one election, one run at a time. Without a task, all methods return at once.
  *
  * <p>Thread-safe. The monitor is never held while the application's code runs.
  */
 final class LeaderTaskRunner {
     private static final Log LOG = Log.of("dev.regente.election.Election");
-    /** A lease can run out without an event, so a wait checks it this often. */
-    private static final long LEASE_CHECK_NANOS = 20_000_000;
+    /** A task that calls {@code System.exit} sends no notification, so a wait checks its condition this often. */
+    private static final long CHECK_MILLIS = 100;
+    /** How long a task may take to stop before the log and {@code explain()} mention it. */
+    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    private final String electionName;
+    private static final int MAX_EXPLAINED_FRAMES = 40;
+
+    private final String name;
     private final Callbacks callbacks;
-    private final BooleanSupplier leads;
     private final BiConsumer<Lead, Duration> giveUp;
+    private final Runnable onLeftOverEnded;
 
     /** The leadership for which the task must run; null if there is none, or the task has ended by itself. */
     private @Nullable Lead wanted;
 
-    private @Nullable Thread thread;
-    private boolean isInterrupted;
-    /** Whether the log has said that the present thread is not awaited. */
-    private boolean wasReported;
-
+    private @Nullable Run current;
     private int pauses;
-    private long pausedNanos;
     private @Nullable Duration lastBackOff;
+
+    /**
+     * One call of the task. It lasts until its stop hooks have returned too, so that they cannot hit the next run. Its
+     * threads are created in advance, because a stop may follow an {@code OutOfMemoryError}.
+     */
+    private final class Run {
+        final Lead lead;
+        final StopSignal stop = new StopSignal();
+        final Thread worker;
+        final Thread hooks;
+        final Thread reporter;
+        int busyThreads = 1;
+        long stopNanos;
+        boolean haveHooksStarted;
+        boolean hasLostLeadership;
+        /** Whether the node has left the election without this run, and has logged that. */
+        boolean isAbandoned;
+
+        Run(Lead lead) {
+            this.lead = lead;
+            String thread = "regente-leader-task-" + lead.token();
+            worker = ThreadUtils.createDaemon(thread, () -> runTask(this));
+            hooks = ThreadUtils.createDaemon(thread + "-stop", () -> runHooks(this));
+            reporter = ThreadUtils.createDaemon(thread + "-report", () -> reportIfSlow(this));
+        }
+
+        boolean owns(Thread thread) {
+            return thread == worker || thread == hooks;
+        }
+
+        boolean hasBeenStoppingFor(long nanos) {
+            return stop.isRequested() && NanoClock.nanos() - stopNanos >= nanos;
+        }
+
+        Throwable captureStack() {
+            Thread busy = worker.isAlive() ? worker : hooks;
+            Throwable stack = new Throwable("the stack of " + busy.getName());
+            stack.setStackTrace(busy.getStackTrace());
+            return stack;
+        }
+    }
 
     /**
      * Creates the runner of the task in {@code callbacks}.
      *
      * @param giveUp ends a leadership whose task has failed, and keeps the node out of elections for the given time
+     * @param onLeftOverEnded is called when {@link #isLeftOver} has become false
      */
     LeaderTaskRunner(
-            String electionName, Callbacks callbacks, BooleanSupplier leads, BiConsumer<Lead, Duration> giveUp) {
-        this.electionName = electionName.isEmpty() ? "" : " of '" + electionName + "'";
+            String electionName, Callbacks callbacks, BiConsumer<Lead, Duration> giveUp, Runnable onLeftOverEnded) {
+        this.name = "The whileLeader task" + (electionName.isEmpty() ? "" : " of '" + electionName + "'");
         this.callbacks = callbacks;
-        this.leads = leads;
         this.giveUp = giveUp;
+        this.onLeftOverEnded = onLeftOverEnded;
     }
 
-    /** Returns whether giving up the leadership must wait for the task. A call from the task never does. */
-    synchronized boolean mustBeAwaited() {
-        return callbacks.task != null && thread != Thread.currentThread();
+    synchronized boolean isRunning() {
+        return current != null;
+    }
+
+    /** Returns whether the task still runs although the node has lost the leadership. The node is no candidate then. */
+    synchronized boolean isLeftOver() {
+        return current != null && current.hasLostLeadership;
+    }
+
+    /** Returns whether the task was asked to stop, and has outlasted its limit. */
+    synchronized boolean isPastLimit() {
+        return current != null && current.hasBeenStoppingFor(callbacks.taskLimit.toNanos());
+    }
+
+    /** Describes a task that is slow to stop, with its stack, in one line. */
+    synchronized Optional<String> describeIfSlow() {
+        return Optional.ofNullable(current)
+                .filter(run -> isPastLimit() || run.hasBeenStoppingFor(QUIET_NANOS))
+                .map(run -> describeDelay(run) + ". Its stack: "
+                        + Arrays.stream(run.captureStack().getStackTrace())
+                                .limit(MAX_EXPLAINED_FRAMES)
+                                .toList());
+    }
+
+    private synchronized String describeDelay(Run run) {
+        return name + " has not returned " + (NanoClock.nanos() - run.stopNanos) / 1_000_000
+                + " ms after its interrupt. "
+                + (run.hasLostLeadership ? "This node is no candidate" : "No other task starts") + " until it has";
     }
 
     /** Starts the task for a leadership that has begun, as soon as the task of the previous one has returned. */
@@ -64,19 +131,26 @@ final class LeaderTaskRunner {
         }
     }
 
-    /** Interrupts the task, because the leadership has ended. Allocates no memory. */
+    /** Stops the task, because the node no longer leads. Works without free memory. */
     synchronized void end() {
-        wanted = null;
-        interrupt();
+        if (current != null) {
+            current.hasLostLeadership = true;
+        }
+        endForNewToken();
     }
 
-    /** Interrupts the task unless it is the caller, and starts no other until {@link #resume}. */
-    synchronized void pause() {
-        if (pauses++ == 0) {
-            pausedNanos = NanoClock.nanos();
-        }
-        if (thread != Thread.currentThread()) {
-            interrupt();
+    /** Stops the task, while the node goes on leading with a new token. */
+    synchronized void endForNewToken() {
+        wanted = null;
+        requestStop();
+        notifyAll();
+    }
+
+    /** Stops the task unless it is the requester, and starts no other until {@link #resume}. */
+    synchronized void pause(Thread requester) {
+        pauses++;
+        if (current != null && !current.owns(requester)) {
+            requestStop();
         }
     }
 
@@ -87,117 +161,167 @@ final class LeaderTaskRunner {
     }
 
     /**
-     * Waits until a paused task has returned, or the leadership is lost. An interrupt does not end the wait.
+     * Waits until a paused task has returned, unless it is the requester or is exiting the process.
      *
      * @param outcome what happens at the limit, for the warning
+     * @param leaves whether the node leaves the election. If not, the loss of the leadership ends the wait
      * @return false if the limit was reached
      */
-    boolean awaitReturn(String outcome) {
-        Thread stuck = awaitReturnUntilLimit();
-        boolean isNews = noteStillRunning();
-        if (stuck != null) {
-            Throwable stack = new Throwable("the stack of " + stuck.getName());
-            stack.setStackTrace(stuck.getStackTrace());
-            LOG.warn(
-                    "The whileLeader task{} has not returned within {} of its interrupt, so {}. Let the task end when"
-                            + " it is interrupted, or give whileLeader a longer limit",
-                    electionName,
-                    Durations.format(callbacks.taskLimit),
-                    outcome,
-                    stack);
-        } else if (isNews) {
-            LOG.warn(
-                    "The whileLeader task{} is still running, but the node does not wait for it, because the leadership"
-                            + " is lost. That happens when most nodes stop together. An exit of the process now cuts the"
-                            + " task short; to avoid that, stop the leader first",
-                    electionName);
+    boolean awaitReturn(Thread requester, String outcome, boolean leaves) {
+        Run run;
+        synchronized (this) {
+            run = current;
+            BooleanSupplier isAwaited = () -> run != null
+                    && current == run
+                    && !run.owns(requester)
+                    && !run.isAbandoned
+                    && (leaves || !run.hasLostLeadership)
+                    && !ThreadUtils.isExiting(run.worker.getStackTrace());
+            waitWhile(() -> isAwaited.getAsBoolean() && !isPastLimit());
+            if (!isAwaited.getAsBoolean()) {
+                return true;
+            }
+            run.isAbandoned = leaves;
         }
-        return stuck == null;
+        LOG.warn(
+                "{} has not returned within {} of its interrupt, so {}. Let the task end on Lead.isStopRequested(), close"
+                        + " what it blocks on with Lead.onStop, or give whileLeader a longer limit",
+                name,
+                Durations.format(callbacks.taskLimit),
+                outcome,
+                run.captureStack());
+        return false;
     }
 
-    /** Returns whether the task is still running, and no earlier wait has ended without it. */
-    private synchronized boolean noteStillRunning() {
-        boolean isNews = isStillRunning() && !wasReported;
-        wasReported |= isNews;
-        return isNews;
-    }
-
-    private synchronized boolean isStillRunning() {
-        return thread != null && mustBeAwaited();
-    }
-
-    private synchronized @Nullable Thread awaitReturnUntilLimit() {
+    /** An interrupt does not end the wait. */
+    private synchronized void waitWhile(BooleanSupplier condition) {
         boolean wasInterrupted = false;
-        try {
-            while (isStillRunning() && leads.getAsBoolean()) {
-                long left = callbacks.taskLimit.toNanos() - (NanoClock.nanos() - pausedNanos);
-                if (left <= 0) {
-                    return thread;
-                }
-                try {
-                    TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, LEASE_CHECK_NANOS));
-                } catch (InterruptedException e) {
-                    wasInterrupted = true;
-                }
+        while (condition.getAsBoolean()) {
+            try {
+                wait(CHECK_MILLIS);
+            } catch (InterruptedException e) {
+                wasInterrupted = true;
             }
-            return null;
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
+        }
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    /** A second interrupt would break into the task's clean-up. */
-    private void interrupt() {
-        if (thread != null && !isInterrupted) {
-            isInterrupted = true;
-            thread.interrupt();
+    private void requestStop() {
+        Run run = current;
+        if (run == null) {
+            return;
+        }
+        // A second interrupt would break into the task's clean-up.
+        if (!run.stop.isRequested()) {
+            run.stopNanos = NanoClock.nanos();
+            run.stop.request();
+            run.worker.interrupt();
+        }
+        try {
+            if (!run.haveHooksStarted) {
+                run.hooks.start();
+                run.haveHooksStarted = true;
+                run.busyThreads++;
+                run.reporter.start();
+            }
+        } catch (OutOfMemoryError e) {
+            // The leadership must end all the same. The next request tries again, and the health check sees a task that
+            // hangs.
         }
     }
 
     private void startIfWanted() {
         Lead lead = wanted;
-        if (lead != null && thread == null && pauses == 0 && lead.isValid()) {
-            Thread next = ThreadUtils.createDaemon("regente-leader-task-" + lead.token(), () -> run(lead));
-            next.start();
-            thread = next;
-            isInterrupted = false;
-            wasReported = false;
+        if (lead != null && current == null && pauses == 0 && lead.isValid()) {
+            Run next = new Run(lead);
+            lead.setStopSignal(next.stop);
+            next.worker.start();
+            current = next;
         }
     }
 
-    private void run(Lead lead) {
+    private void reportIfSlow(Run run) {
+        synchronized (this) {
+            // While its leadership lasts, whoever waits for the task reports it at the limit.
+            waitWhile(() -> current == run && (run.lead.isValid() || !run.hasBeenStoppingFor(QUIET_NANOS)));
+            if (current != run || run.isAbandoned) {
+                return;
+            }
+        }
+        LOG.warn("{}. Close what the task blocks on with Lead.onStop", describeDelay(run), run.captureStack());
+    }
+
+    private void runHooks(Run run) {
+        try {
+            run.stop.runHooks();
+        } catch (Throwable e) {
+            LOG.warn("{} has a stop hook that failed", name, e);
+        } finally {
+            onThreadEnded(run);
+        }
+    }
+
+    private void runTask(Run run) {
         long beganNanos = NanoClock.nanos();
         Throwable failure = null;
         try {
-            callbacks.task.run(lead);
+            callbacks.task.run(run.lead);
         } catch (Throwable e) {
             failure = e;
         }
-        Duration backOff = onReturned(lead, failure != null, NanoClock.nanos() - beganNanos);
-        if (backOff != null) {
-            giveUp.accept(lead, backOff);
-            LOG.error("The whileLeader task{} has failed", electionName, failure);
-            callbacks.metrics.callbackFailed("whileLeader");
-        } else if (failure != null
-                && !(failure instanceof InterruptedException || failure instanceof NotLeaderException)) {
-            LOG.warn("The whileLeader task{} threw an exception while it was being stopped", electionName, failure);
+        Duration backOff = null;
+        // Log before the run ends, because the process may exit directly after that.
+        try {
+            boolean wasStopped = run.lead.isStopRequested();
+            backOff = onReturned(run, wasStopped, failure != null, NanoClock.nanos() - beganNanos);
+            if (backOff != null) {
+                LOG.error("{} has failed", name, failure);
+            } else if (!wasStopped) {
+                LOG.info(
+                        "{} has returned by itself. This node goes on leading, and does not start it again under token {}",
+                        name,
+                        run.lead.token());
+            } else if (failure != null && !isNormalStop(failure)) {
+                LOG.warn("{} threw an exception while it was being stopped", name, failure);
+            }
+        } finally {
+            onThreadEnded(run);
+            if (backOff != null) {
+                giveUp.accept(run.lead, backOff);
+                callbacks.metrics.callbackFailed("whileLeader");
+            }
         }
     }
 
+    private static boolean isNormalStop(Throwable thrown) {
+        return (thrown instanceof InterruptedException || thrown instanceof NotLeaderException)
+                && thrown.getSuppressed().length == 0;
+    }
+
     /** Returns the back-off if the task has failed by itself, and otherwise null. */
-    private synchronized @Nullable Duration onReturned(Lead lead, boolean hasThrown, long ranNanos) {
-        boolean hasFailed = hasThrown && !isInterrupted && lead.isValid();
+    private synchronized @Nullable Duration onReturned(Run run, boolean wasStopped, boolean hasThrown, long ranNanos) {
         Callbacks.BackOff limits = callbacks.backOff == null ? Callbacks.BackOff.DEFAULT : callbacks.backOff;
         Duration previous = ranNanos > limits.most().toNanos() ? null : lastBackOff;
-        lastBackOff = hasFailed ? limits.after(previous) : null;
-        if (!isInterrupted && wanted == lead) {
+        lastBackOff = hasThrown && !wasStopped ? limits.after(previous) : null;
+        if (!wasStopped && wanted == run.lead) {
             wanted = null;
         }
-        thread = null;
-        notifyAll();
-        startIfWanted();
         return lastBackOff;
+    }
+
+    private void onThreadEnded(Run run) {
+        synchronized (this) {
+            if (--run.busyThreads > 0) {
+                return;
+            }
+            current = null;
+            notifyAll();
+            startIfWanted();
+        }
+        if (run.hasLostLeadership) {
+            onLeftOverEnded.run();
+        }
     }
 }

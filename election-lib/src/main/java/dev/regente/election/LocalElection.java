@@ -36,7 +36,10 @@ final class LocalElection {
         this.configured = config;
         this.attachments = attachments;
         this.state = new ElectionState(
-                name, callbacks, (lead, pause, failed) -> requireDriver().stepDownAfterFailure(lead, pause, failed));
+                name,
+                callbacks,
+                (lead, pause, failed) -> requireDriver().stepDownAfterFailure(lead, pause, failed),
+                () -> requireDriver().onLeftOverTaskEnded());
     }
 
     ElectionConfig config() {
@@ -66,10 +69,9 @@ final class LocalElection {
             return new ElectionDriver(
                     parts, algorithm.createClassicKernel(config.createSettings()), now -> explainClassic(), null);
         }
-        // A task must return before another node takes over, so the kernel asks first.
-        boolean asksFirst = config.asksBeforeHandOff() || state.callbacks.task != null;
-        ElectionKernel kernel = new ElectionKernel(
-                config.createSettings().withTransferConsent(asksFirst), algorithm.nominatorFactory());
+        // The leader's work, which may be added after the start, must end before a transfer. So the kernel always asks.
+        ElectionKernel kernel =
+                new ElectionKernel(config.createSettings().withTransferConsent(true), algorithm.nominatorFactory());
         return name.isEmpty() ? new MajorityDriver(parts, kernel) : new NamedMajorityDriver(parts, kernel);
     }
 

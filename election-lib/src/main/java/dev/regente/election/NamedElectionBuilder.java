@@ -117,7 +117,7 @@ public final class NamedElectionBuilder {
      * a node share one callback thread.
      */
     public NamedElectionBuilder onElected(Consumer<Lead> callback) {
-        callbacks.elected = Objects.requireNonNull(callback, "onElected");
+        callbacks.elected = callbacks.checkSingle(callback, "onElected");
         return this;
     }
 
@@ -142,13 +142,13 @@ public final class NamedElectionBuilder {
 
     /** Sets the callback for when this node's leadership ends. See {@link ElectionBuilder#onRevoked}. */
     public NamedElectionBuilder onRevoked(BiConsumer<Lead, RevokeReason> callback) {
-        callbacks.revoked = Objects.requireNonNull(callback, "onRevoked");
+        callbacks.revoked = callbacks.checkSingle(callback, "onRevoked");
         return this;
     }
 
     /** Sets the callback for when the known leader changes. See {@link ElectionBuilder#onLeaderChanged}. */
     public NamedElectionBuilder onLeaderChanged(Consumer<Leadership> callback) {
-        callbacks.leaderChanged = Objects.requireNonNull(callback, "onLeaderChanged");
+        callbacks.leaderChanged = callbacks.checkSingle(callback, "onLeaderChanged");
         return this;
     }
 

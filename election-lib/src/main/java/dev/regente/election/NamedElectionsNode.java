@@ -3,16 +3,20 @@ package dev.regente.election;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.ReplacementAdvice;
+import dev.regente.election.loop.ThreadUtils;
 import dev.regente.election.runtime.NamedElectionHost;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
 import dev.regente.election.wire.BundleWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -124,9 +128,24 @@ final class NamedElectionsNode<E> extends Node {
         return handle;
     }
 
+    /** Leaves each election as soon as its own work has ended, so that a slow one does not hold up the others. */
+    @Override
+    void awaitWork(Map<LocalElection, WorkPause> pauses) {
+        Executor background = wait -> ThreadUtils.runInBackground("regente-" + config().self() + "-close", wait);
+        List<CompletableFuture<Void>> waits = new ArrayList<>();
+        pauses.forEach((election, pause) -> waits.add(CompletableFuture.runAsync(
+                () -> {
+                    pause.awaitBeforeLeaving();
+                    election.state.leaveElection("closed");
+                    var unused = election.requireDriver().close(() -> true);
+                },
+                pause.mayBlock() ? background : Runnable::run)));
+        waits.forEach(CompletableFuture::join);
+    }
+
     @Override
     void close(LocalElection election) {
-        afterTasks(List.of(election), () -> election.state.leaveElection("closed"));
+        afterWork(List.of(election), () -> election.state.leaveElection("closed"));
         Future<?> left;
         synchronized (this) {
             open.computeIfPresent(election.name, (name, now) -> now.election() == election ? null : now);

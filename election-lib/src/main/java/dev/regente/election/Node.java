@@ -11,7 +11,9 @@ import dev.regente.election.runtime.CallbackThread;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.tcp.MeshException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -127,7 +129,7 @@ abstract class Node implements Generation.Owner {
     }
 
     /**
-     * Asks the event loop to describe the node's state, and adds a note if a callback is stuck. Blocks for at most a
+     * Asks the event loop to describe the node's state, and adds a note if a callback or a task is stuck. Blocks for at most a
      * second.
      */
     Explanation explain(Supplier<Explanation> onLoop, List<LocalElection> concerned) {
@@ -136,13 +138,27 @@ abstract class Node implements Generation.Owner {
         if (!isRunning()) {
             return Explanation.of(generation == null && !closed ? Explanation.NOT_STARTED : Explanation.STOPPED);
         }
-        Explanation known = answer.orElse(Explanation.of(Explanation.DOES_NOT_ANSWER));
+        Explanation known = addSlowTask(answer.orElse(Explanation.of(Explanation.DOES_NOT_ANSWER)), concerned);
         boolean isLost = callbacks.currentCallbackMillis() > STUCK_CALLBACK_MILLIS
                 && concerned.stream().anyMatch(each -> each.state.hasPendingLeadershipCallback());
         return callbacks
                 .describeIfStuck()
                 .map(why -> (isLost ? Explanation.of(Explanation.CALLBACK_STUCK) : known).with("callbackStuck", why))
                 .orElse(known);
+    }
+
+    private static Explanation addSlowTask(Explanation known, List<LocalElection> concerned) {
+        List<LeaderTaskRunner> tasks =
+                concerned.stream().map(each -> each.state.task).toList();
+        List<LeaderTaskRunner> stuck =
+                tasks.stream().filter(LeaderTaskRunner::isPastLimit).toList();
+        return (stuck.isEmpty() ? tasks : stuck)
+                .stream()
+                        .flatMap(task -> task.describeIfSlow().stream())
+                        .findFirst()
+                        .map(why -> (stuck.isEmpty() ? known : Explanation.of(Explanation.TASK_STUCK))
+                                .with("taskStillRuns", why))
+                        .orElse(known);
     }
 
     /** Returns whether this node is running, or is about to restart after a failure. */
@@ -300,24 +316,30 @@ abstract class Node implements Generation.Owner {
 
     /** Leaves all elections, and waits until the current generation has ended and the queued callbacks have run. */
     void stop() {
-        afterTasks(elections(), this::beginStop);
+        afterWork(elections(), this::beginStop);
         awaitStopped();
         awaitCallbacks();
         LogQueue.SHARED.flush();
     }
 
-    /** Interrupts the leader's tasks of these elections, waits for them, and then runs {@code leave}, which must not block. */
-    void afterTasks(List<LocalElection> leaving, Runnable leave) {
-        leaving.forEach(each -> each.state.task.pause());
+    /** Stops the leader's work in these elections, waits for it, and then runs {@code leave}, which must not block. */
+    void afterWork(List<LocalElection> leaving, Runnable leave) {
+        Map<LocalElection, WorkPause> pauses = new LinkedHashMap<>();
+        leaving.forEach(each -> pauses.put(each, new WorkPause(each.state, Thread.currentThread())));
         try {
             // The event loop must go on renewing the lease, so it cannot wait.
-            if (!isOnLoop()) {
-                leaving.forEach(each -> each.state.task.awaitReturn("the node gives up its leadership now"));
+            if (!isOnLoop() && pauses.values().stream().anyMatch(WorkPause::mayBlock)) {
+                awaitWork(pauses);
             }
             leave.run();
         } finally {
-            leaving.forEach(each -> each.state.task.resume());
+            pauses.values().forEach(WorkPause::resume);
         }
+    }
+
+    /** Waits for the paused work of the elections that this node is about to leave. */
+    void awaitWork(Map<LocalElection, WorkPause> pauses) {
+        pauses.values().forEach(WorkPause::awaitBeforeLeaving);
     }
 
     void close() {

@@ -3,8 +3,14 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.observe.Health;
+import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.tcp.LoopbackPorts;
+import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,12 +195,14 @@ class WhileLeaderIT {
 
     @Test
     void atTheLimitATransferIsRefusedAndAShutdownProceeds() throws Exception {
-        Election node = startAlone(it -> it.whileLeader(createTask(1), Duration.ofMillis(100)));
+        List<ElectionEvent> refusals = new CopyOnWriteArrayList<>();
+        Election node = startAlone(it -> it.listener(refusals::add).whileLeader(createTask(1), Duration.ofMillis(100)));
         awaitWorker();
         assertThat(node.handOff(0).join().reason()).isEqualTo("the-task-has-not-returned");
         await(() -> work.size() == 2);
         awaitRenewal(node);
         assertThat(work).as("no second task runs beside the first").hasSize(2);
+        assertThat(Health.whyNotLive(node).orElseThrow()).contains("has not returned", "WhileLeaderIT");
 
         mayReturn.release();
         await(() -> work.size() == 4, () -> work);
@@ -204,25 +212,156 @@ class WhileLeaderIT {
         assertThat(node.isLeader()).isFalse();
         assertThat(work).doesNotContain("1 returns too late");
         node.start();
-        await(node::isLeader);
+        await(() -> refusals.toString().contains("of an earlier leadership"), () -> refusals);
+        assertThat(node.isLeader()).isFalse();
         mayReturn.release();
         await(() -> work.size() == 7, () -> work);
         assertThat(work.subList(4, 7)).containsExactly("1 is interrupted", "1 returns too late", "1 begins");
     }
 
-    @Test
-    void lostLeaseWaitsForNothing() throws Exception {
-        lease = Duration.ofSeconds(4);
+    @ParameterizedTest
+    @CsvSource({"SINGLE", "NAMED", "DATABASE"})
+    void nodeWhoseTaskOutlastsItsLeadershipIsNoCandidateUntilItReturns(Kind kind) throws Exception {
         for (int id = 1; id <= 3; id++) {
-            start(Kind.SINGLE, id, Preemption.sticky());
+            start(kind, id, Preemption.sticky());
         }
         int first = awaitWorker();
         AwaitElection.awaitVoters(List.copyOf(nodes.values()));
-        nodes.get(first).control().isolate(true);
-        await(() -> work.contains(first + " is interrupted")
-                && work.stream().filter(line -> line.endsWith("begins")).count() > 1);
-        nodes.get(first).close();
-        assertThat(work).noneMatch(line -> line.contains("returns"));
+        Election old = nodes.get(first);
+        ElectionDriver driver = old.local().requireDriver();
+        long token = old.lead().orElseThrow().token();
+        driver.loop().runOnLoop(() -> driver.ask(new ElectionAsk.Expired(token)));
+        await(() -> work.size() == 3, () -> work);
+        await(() -> old.explain().toSentence().matches(".*no candidate until it has.*WhileLeaderIT.*"), old::explain);
+        assertThat(old.isLeader()).isFalse();
+        Election next =
+                nodes.values().stream().filter(Election::isLeader).findAny().orElseThrow();
+        // Ask the kernel directly, because handOff would first wait for the successor's task.
+        ElectionDriver successor = next.local().requireDriver();
+        var transfer = new ElectionAsk.HandOff(old.config().self());
+        await(() -> {
+            HandOffResult result = successor
+                    .loop()
+                    .submit(() -> successor.state.handOff(transfer.target(), () -> successor.ask(transfer)))
+                    .join()
+                    .orElseThrow();
+            assertThat(result.done()).isFalse();
+            return result.reason().equals("says-that-it-cannot-lead");
+        });
+
+        mayReturn.release(1000);
+        await(() -> next.handOff(transfer.target().number()).join().done());
+    }
+
+    @Test
+    void newTokenIsNoLossButItsTaskWaits() throws Exception {
+        List<RevokeReason> reasons = new CopyOnWriteArrayList<>();
+        Election node = startAlone(
+                it -> it.onRevoked((lead, reason) -> reasons.add(reason)).whileLeader(createTask(1), NO_LIMIT));
+        awaitWorker();
+        node.control().request(new ElectionRequest.TermFloor(40));
+        await(() -> node.lead().filter(lead -> lead.token() > 40).isPresent() && work.size() == 2);
+        awaitRenewal(node);
+        mayReturn.release();
+        await(() -> work.size() == 4, () -> work);
+        assertThat(work).endsWith("1 returns too late", "1 begins");
+        assertThat(reasons).containsExactly(RevokeReason.RENEWED);
+    }
+
+    @Test
+    void blockedLoopStopsTheTaskAndCloseWaitsForItWithoutALease() throws Exception {
+        lease = Duration.ofSeconds(3);
+        Election node = startAlone(it -> it.whileLeader(createTask(1), NO_LIMIT));
+        awaitWorker();
+        Semaphore loopMayGoOn = new Semaphore(0);
+        node.local().requireDriver().loop().runOnLoop(loopMayGoOn::acquireUninterruptibly);
+        await(() -> work.size() == 2, () -> work);
+        loopMayGoOn.release();
+        Thread closing = new Thread(node::close);
+        closing.start();
+        await(() -> !closing.isAlive() || node.explain().detail("taskStillRuns").isPresent());
+        assertThat(closing.isAlive()).isTrue();
+        mayReturn.release();
+        closing.join();
+        assertThat(work).endsWith("1 returns too late");
+    }
+
+    @Test
+    void hookEndsASocketReadAndTheTaskStartsAgainAfterARefusedRequest() throws Exception {
+        List<String> trace = new CopyOnWriteArrayList<>();
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            Election node = startAlone(it -> it.trace(trace::add)
+                    .whileLeader(
+                            lead -> {
+                                try (Socket socket = new Socket(silent.getInetAddress(), silent.getLocalPort())) {
+                                    lead.onStop(mayReturn::acquire);
+                                    lead.onStop(socket);
+                                    lead.onStop(() -> work.add("a removed hook"))
+                                            .close();
+                                    work.add("1 begins");
+                                    work.add("reads " + socket.getInputStream().read());
+                                } catch (IOException e) {
+                                    work.add("stop flag " + lead.isStopRequested());
+                                }
+                            },
+                            Duration.ofMillis(100)));
+            awaitWorker();
+            node.control().request(new ElectionRequest.HandOff(null));
+            await(() -> trace.toString().contains("the-task-has-not-returned") && work.size() > 1);
+            assertThat(work).as("the next run waits for the hooks").containsExactly("1 begins", "stop flag true");
+            mayReturn.release();
+            await(() -> work.size() == 3, () -> work);
+            assertThat(node.lead().orElseThrow().isStopRequested()).isFalse();
+        }
+    }
+
+    @Test
+    void slowNamedElectionDoesNotHoldUpTheOthersOfItsNode() throws Exception {
+        ElectionNode many = node(1, peers.split(",")[0]).buildNode().start();
+        opened.add(many);
+        Election slow = many.election("a").whileLeader(createTask(1), NO_LIMIT).open();
+        List<ElectionEvent.Kind> events = new CopyOnWriteArrayList<>();
+        Election quick = many.election("b")
+                .listener(event -> events.add(event.kind()))
+                .whileLeader(lead -> new Semaphore(0).acquire())
+                .open();
+        awaitWorker();
+        await(quick::isLeader);
+        Thread closing = new Thread(many::close);
+        closing.start();
+        await(() -> events.contains(ElectionEvent.Kind.REVOKED));
+        awaitRenewal(slow);
+        mayReturn.release();
+        closing.join();
+        assertThat(work).endsWith("1 returns");
+    }
+
+    static final class ExitingTask {
+        public static void main(String[] arguments) throws Exception {
+            Election node = Election.builder("exit")
+                    .node(1)
+                    .peers("1=127.0.0.1:0")
+                    .volatileData()
+                    .withoutWarmUp()
+                    .whileLeader(lead -> System.exit(3), Duration.ofMinutes(10))
+                    .build();
+            Runtime.getRuntime().addShutdownHook(new Thread(node::close));
+            node.start();
+            new Semaphore(0).acquire();
+        }
+    }
+
+    @Test
+    void exitFromTheTaskDoesNotWaitForIt() throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String path =
+                System.getProperty("java.class.path") + File.pathSeparator + System.getProperty("jdk.module.path", "");
+        Process process = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", path, ExitingTask.class.getName())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        opened.add(process::destroyForcibly);
+        await(() -> !process.isAlive());
+        assertThat(process.exitValue()).isEqualTo(3);
     }
 
     @Test

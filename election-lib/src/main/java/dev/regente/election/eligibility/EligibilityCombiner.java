@@ -16,6 +16,7 @@ public final class EligibilityCombiner {
     private final Consumer<ElectionAsk> election;
     private final Runnable listener = this::onCheckResultChanged;
     private ElectionAsk.Eligible requested = new ElectionAsk.Eligible(true, "");
+    private boolean hasLeftOverTask;
 
     /**
      * Creates an instance that has no objections yet.
@@ -60,6 +61,14 @@ public final class EligibilityCombiner {
         return combineObjections();
     }
 
+    /** Sets whether the task of an earlier leadership still runs, so that this node could not work as the leader. */
+    public void setLeftOverTask(boolean runs) {
+        if (runs != hasLeftOverTask) {
+            hasLeftOverTask = runs;
+            election.accept(combineObjections());
+        }
+    }
+
     private void onCheckResultChanged() {
         election.accept(combineObjections());
         stepDownIfObjected();
@@ -88,6 +97,9 @@ public final class EligibilityCombiner {
 
     private ElectionAsk.Eligible combineObjections() {
         List<String> reasons = new ArrayList<>();
+        if (hasLeftOverTask) {
+            reasons.add("the whileLeader task of an earlier leadership has not returned");
+        }
         if (!requested.eligible()) {
             reasons.add(requested.reason());
         }

@@ -29,6 +29,8 @@ public record Explanation(String key, List<Detail> details) {
      * return.
      */
     public static final String CALLBACK_STUCK = "callback-stuck";
+    /** The key that says that the leader's task was asked to stop, and has not returned within its limit. */
+    public static final String TASK_STUCK = "task-stuck";
     /** The key that says that an election is running, but this node knows no leader. */
     public static final String NO_LEADER = "no-leader";
     /**

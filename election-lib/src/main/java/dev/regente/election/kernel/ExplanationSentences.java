@@ -27,6 +27,7 @@ final class ExplanationSentences {
             "clocks",
             "tooSlow",
             "onElectedFailed",
+            "taskStillRuns",
             "callbackStuck");
 
     private final Explanation explanation;
@@ -56,6 +57,7 @@ final class ExplanationSentences {
         addIfPresent(sentences, "", getDetail("tooSlow"));
         addIfPresent(sentences, "", getDetail("clocks"));
         addIfPresent(sentences, "Its last onElected callback failed: ", getDetail("onElectedFailed"));
+        addIfPresent(sentences, "", getDetail("taskStillRuns"));
         addIfPresent(sentences, "A callback is stuck: ", getDetail("callbackStuck"));
         return String.join(
                 " ", sentences.stream().map(ExplanationSentences::punctuate).toList());
@@ -86,6 +88,7 @@ final class ExplanationSentences {
             case Explanation.DOES_NOT_ANSWER ->
                 "The election thread of this node did not answer within a second. It is blocked or out of memory";
             case Explanation.CALLBACK_STUCK -> "The application has missed a change of leadership. Restart the process";
+            case Explanation.TASK_STUCK -> "This node cannot do the leader's work. Restart the process";
             default -> describeStep();
         };
     }

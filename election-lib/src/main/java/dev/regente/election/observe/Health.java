@@ -14,7 +14,8 @@ public final class Health {
             Explanation.HALTED,
             Explanation.NOT_STARTED,
             Explanation.DOES_NOT_ANSWER,
-            Explanation.CALLBACK_STUCK);
+            Explanation.CALLBACK_STUCK,
+            Explanation.TASK_STUCK);
 
     private Health() {}
 

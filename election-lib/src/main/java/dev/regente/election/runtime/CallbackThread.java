@@ -7,7 +7,6 @@ import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.PolledTimers;
 import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.ThreadUtils;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -161,10 +160,7 @@ public final class CallbackThread {
             }
             add("the end of the queue", () -> done.complete(null));
         }
-        boolean exits = isBusy
-                && Arrays.stream(stackTrace())
-                        .anyMatch(frame -> frame.getMethodName().equals("exit")
-                                && frame.getClassName().equals(Runtime.class.getName()));
+        boolean exits = isBusy && ThreadUtils.isExiting(stackTrace());
         if (!exits && !ThreadUtils.await(done, ThreadUtils.LIMIT_MILLIS)) {
             LOG.error(
                     "{} stopped waiting for the application's callbacks to finish: {}",

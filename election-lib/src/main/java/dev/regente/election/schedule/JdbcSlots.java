@@ -162,8 +162,8 @@ public final class JdbcSlots implements SlotStore {
      *
      * @return false if another node has changed the row first, in which case the work was not started
      */
-    boolean replaceAndRunInTransaction(String job, Slot expected, Slot slot, Transaction.Work<Boolean, Exception> work)
-            throws Exception {
+    <X extends Exception> boolean replaceAndRunInTransaction(
+            String job, Slot expected, Slot slot, Transaction.Work<Boolean, X> work) throws SQLException, X {
         Table slotsTable = findOrCreateTable();
         Transaction.Claim claim = new Transaction.Claim() {
             @Override

@@ -23,7 +23,7 @@ public interface JobListener {
 
     /**
      * Called when scheduled runs will never happen, either because too many passed while there was no leader or because
-     * their work was interrupted.
+     * their work was interrupted or {@linkplain ScheduledJob#skip skipped}.
      *
      * @param count the number of missed runs, at least 1; counting stops at 10,000
      */

@@ -95,6 +95,11 @@ final class JobReporter implements JobEventListener {
         return "the run scheduled for " + slot + " has failed, and later runs wait while it is retried: " + lastFailure;
     }
 
+    void reportSkip(Instant slot) {
+        LOG.warn("{}: the run scheduled for {} was skipped on request, and will never be done", job, slot);
+        notifyListener(it -> it.missed(job, 1));
+    }
+
     void reportRun(Instant slot, Mode mode, SlotWorkRunner.Result result) {
         logFailure(slot, mode, result);
         lastFailure = String.valueOf(result.thrown());

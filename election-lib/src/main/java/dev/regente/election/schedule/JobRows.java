@@ -134,6 +134,22 @@ final class JobRows {
         }
     }
 
+    /** Marks an unfinished slot as done, and records the skip in the same transaction. Returns false if there is none. */
+    boolean skip(Instant slot) throws IOException, SQLException {
+        JdbcSlots database = (JdbcSlots) store;
+        for (int gap = -1; gap < RowKey.GAPS; gap++) {
+            RowKey key = gap < 0 ? RowKey.LAST : RowKey.lastInGap(gap);
+            if (read(key) instanceof Run run && !run.done() && run.slot().equals(slot)) {
+                Slot done = encode(run.asDone());
+                return database.replaceAndRunInTransaction(toRowName(key), encode(run), done, connection -> {
+                    database.insertInTransaction(connection, appendSuffix("/skipped-" + slot.toEpochMilli()), done);
+                    return true;
+                });
+            }
+        }
+        return false;
+    }
+
     /**
      * Finds the jobs that this process does not have, and whose schedule has the hash {@code fingerprint}. Returns the
      * time of each job's last run, by job name. The result is empty unless the store is a database, because other

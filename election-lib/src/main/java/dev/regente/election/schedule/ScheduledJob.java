@@ -261,6 +261,26 @@ public final class ScheduledJob {
         return rows.readLastSlotAt(clock.now());
     }
 
+    /**
+     * Gives up the slot that an {@link #exactlyOnce} job keeps retrying. The leader goes on with the later slots at its
+     * next retry, and an attempt that is running is rolled back. May be called on any node. The skip is logged, counted
+     * as {@linkplain JobListener#missed missed}, and stored in a row named {@code JOB/skipped-MILLIS}.
+     *
+     * @return false if nothing was changed, because this slot has not begun or is done
+     * @throws IllegalStateException if this is no exactly-once job
+     */
+    public boolean skip(Instant slot) throws IOException, SQLException {
+        if (!isExactlyOnce()) {
+            throw new IllegalStateException(
+                    "only a slot of an exactly-once job can be skipped, and " + name + " is none");
+        }
+        boolean isSkipped = rows.skip(slot);
+        if (isSkipped) {
+            reports.reportSkip(slot);
+        }
+        return isSkipped;
+    }
+
     /** Returns the next slot after the current time; empty if the schedule has ended. */
     public Optional<Instant> nextSlot() {
         return Optional.ofNullable(schedule.next(clock.now()));

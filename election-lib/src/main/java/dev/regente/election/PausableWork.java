@@ -1,0 +1,28 @@
+package dev.regente.election;
+
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Work that a framework runs on the leader, on threads of its own; see {@link ElectionControl#waitFor}. Before the node
+ * gives up its leadership, it calls {@link #pause}, {@link #awaitEnd} and, whatever the outcome, {@link #resume}. Several
+ * such sequences may overlap, so count the pauses. No method may throw.
+ */
+public interface PausableWork {
+    /** Lets no further work begin. May be called on the event loop, so it must not block. */
+    void pause();
+
+    /**
+     * Waits, for a limited time, until the running work has ended. The node renews its lease meanwhile.
+     *
+     * @param requester the thread that has asked to give up the leadership. Do not wait for its work, which may itself
+     *     wait for the result
+     * @param leads returns false once the leadership is lost, after which waiting has no purpose
+     * @return what is still running at the limit, or empty. A transfer is then refused with this reason; a step-down or
+     *     shutdown proceeds
+     */
+    Optional<String> awaitEnd(Thread requester, BooleanSupplier leads);
+
+    /** Ends one pause. Must not block. */
+    void resume();
+}
