@@ -15,13 +15,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * A fake election for unit tests. It is node 1, and leads or follows as the test tells it to. It opens no port, and
- * starts a thread only for {@link #whileLeader}.
+ * starts threads only for {@link #whileLeader}.
  *
  * <pre>{@code
  * FakeElection election = FakeElection.leading();       // with the token 7
@@ -53,8 +52,8 @@ public final class FakeElection implements LeaderElection {
     private BiConsumer<Lead, RevokeReason> revoked = (ended, reason) -> {};
 
     private LeaderTask task;
-    /** The thread of the latest task, which first waits for the one before it; null if no task was started. */
-    private Thread taskThread;
+    /** The latest run of the task; null if none was started. */
+    private TaskRun run;
 
     private FakeElection() {}
 
@@ -84,8 +83,8 @@ public final class FakeElection implements LeaderElection {
 
     /**
      * Sets the leader's work, as {@link dev.regente.election.ElectionBuilder#whileLeader(LeaderTask)} does. If this node
-     * leads already, the task starts now. It is interrupted when the test ends the leadership, which does not wait for
-     * it. If it throws before that, the leadership ends with {@link RevokeReason#STEPPED_DOWN}.
+     * leads already, the task starts now. {@link #stopGracefully()} stops it as a shutdown does. All other ways to end
+     * the leadership act as a lost lease, and do not wait for it. If it throws before that, the leadership ends with {@link RevokeReason#STEPPED_DOWN}.
      *
      * @throws IllegalStateException if a task was set before
      */
@@ -100,52 +99,55 @@ public final class FakeElection implements LeaderElection {
 
     /** Waits until the task of the latest leadership has returned. Returns false if it still runs after {@code atMost}. */
     public boolean awaitTaskEnd(Duration atMost) throws InterruptedException {
-        Thread last;
+        TaskRun last;
         synchronized (this) {
-            last = taskThread;
+            last = run;
         }
-        if (last != null) {
-            TimeUnit.NANOSECONDS.timedJoin(last, atMost.toNanos());
+        return last == null || last.awaitEnd(atMost);
+    }
+
+    /** Calls {@link #stopGracefully(RevokeReason, Duration)} as {@link Election#close} does, with a limit of 30 seconds. */
+    public FakeElection stopGracefully() throws InterruptedException {
+        return stopGracefully(RevokeReason.CLOSED, Duration.ofSeconds(30));
+    }
+
+    /**
+     * Ends the leadership as a shutdown, transfer or step-down does: asks the task to stop, waits for it while the
+     * {@link Lead} stays valid, and only then calls {@code onRevoked}.
+     *
+     * @throws AssertionError where a real election logs a warning: the task has not returned within {@code limit}, or it
+     *     or a stop hook has thrown anything but an {@link InterruptedException} or {@link NotLeaderException}. The cause
+     *     has the stack or the exception. The leadership has ended nevertheless
+     */
+    public FakeElection stopGracefully(RevokeReason reason, Duration limit) throws InterruptedException {
+        TaskRun last;
+        Lead ending;
+        synchronized (this) {
+            last = run;
+            ending = lead;
         }
-        return last == null || !last.isAlive();
+        try {
+            if (last != null) {
+                last.stopAndCheck(limit);
+            }
+        } finally {
+            revoke(ending, reason);
+        }
+        return this;
     }
 
     private void startTask() {
         if (task != null && lead != null) {
-            Thread previous = taskThread;
             Lead begun = lead;
-            taskThread = new Thread(() -> runTask(begun, previous), "regente-leader-task-" + begun.token());
-            taskThread.setDaemon(true);
-            taskThread.start();
+            run = new TaskRun(task, begun, run, () -> revoke(begun, RevokeReason.STEPPED_DOWN));
+            run.start();
         }
     }
 
-    private void runTask(Lead begun, Thread previous) {
-        boolean isInterrupted = false;
-        while (previous != null && previous.isAlive()) {
-            try {
-                previous.join();
-            } catch (InterruptedException e) {
-                isInterrupted = true;
-            }
+    private synchronized void revoke(Lead ending, RevokeReason reason) {
+        if (ending != null && lead == ending) {
+            loseLeader(reason);
         }
-        try {
-            if (!isInterrupted) {
-                task.run(begun);
-            }
-        } catch (Throwable e) {
-            if (stepDown(begun)) {
-                Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
-            }
-        }
-    }
-
-    private synchronized boolean stepDown(Lead failed) {
-        boolean lasts = lead == failed;
-        if (lasts) {
-            loseLeader(RevokeReason.STEPPED_DOWN);
-        }
-        return lasts;
     }
 
     /** Sets the function to call when a leadership of this node is over. */
@@ -221,8 +223,8 @@ public final class FakeElection implements LeaderElection {
         lead = null;
         leadership = next;
         if (ended != null) {
-            if (taskThread != null) {
-                taskThread.interrupt();
+            if (run != null) {
+                run.requestStop();
             }
             revoked.accept(ended, reason);
         }

@@ -8,6 +8,7 @@ import dev.regente.election.NotLeaderException;
 import dev.regente.election.RevokeReason;
 import dev.regente.election.Service;
 import dev.regente.election.kernel.NodeId;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,5 +134,43 @@ class FakeElectionTest {
         FakeElection election = FakeElection.leading();
         assertThat(election.clockOffset()).isEmpty();
         assertThat(election.clockAhead(Duration.ofDays(1)).clockOffset()).contains(Duration.ofDays(1));
+    }
+
+    @Test
+    void gracefulStopFailsForATaskThatWaitsForTheEndOfItsLeadership() throws Exception {
+        FakeElection election = FakeElection.leading().whileLeader(lead -> {
+            while (lead.isValid()) {
+                Thread.yield();
+            }
+        });
+        assertThatThrownBy(() -> election.stopGracefully(RevokeReason.CLOSED, Duration.ofMillis(50)))
+                .hasMessageContaining("has not returned within 50 ms");
+        assertThat(election.awaitTaskEnd(Duration.ofMinutes(5))).isTrue();
+    }
+
+    @Test
+    void gracefulStopShowsWhatTheCleanUpThrows() {
+        IOException failure = new IOException("the last flush has failed");
+        FakeElection election = FakeElection.leading().whileLeader(lead -> {
+            while (!lead.isStopRequested()) {
+                Thread.yield();
+            }
+            throw failure;
+        });
+        assertThatThrownBy(election::stopGracefully)
+                .isInstanceOf(AssertionError.class)
+                .hasCause(failure);
+        assertThat(election.isLeader()).isFalse();
+    }
+
+    @Test
+    void allHooksRunDespiteAFailureAndALateOneRunsAtOnce() throws Exception {
+        Lead lead = FakeElection.leading().lead().orElseThrow();
+        lead.onStop(() -> ran.add(1L));
+        lead.onStop(() -> Long.parseLong("no number"));
+        lead.onStop(() -> ran.add(2L));
+        assertThatThrownBy(lead.requestStop()::close).isInstanceOf(NumberFormatException.class);
+        assertThatThrownBy(() -> lead.onStop(() -> ran.add(3L))).isInstanceOf(InterruptedException.class);
+        assertThat(ran).containsExactly(2L, 1L, 3L);
     }
 }
