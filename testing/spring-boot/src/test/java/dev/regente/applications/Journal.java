@@ -17,6 +17,8 @@ final class Journal {
     final List<String> handled = new CopyOnWriteArrayList<>();
     /** Each message that was handled beside another one, or without the leadership. */
     final List<String> violations = new CopyOnWriteArrayList<>();
+    /** What the listener's error handler has got. */
+    final List<Throwable> errors = new CopyOnWriteArrayList<>();
     /** Runs in each handler, and may throw. */
     volatile Consumer<String> action = message -> {};
 

@@ -1,5 +1,8 @@
 package dev.regente.applications;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import static dev.regente.applications.Instances.health;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -122,6 +125,46 @@ class KafkaListenerIT extends ListenerContract {
     @Test
     void defaultErrorHandlerSkipsNoMessageThatAFenceRefuses() throws Exception {
         checkRefusedMessageIsKept(List.of(listener()), "spring.kafka.consumer.fetch-max-wait=20ms");
+    }
+
+    static class LoggingHandler {
+        @Bean
+        KafkaListenerErrorHandler logging(Journal journal) {
+            return (message, failure) -> {
+                journal.errors.add(failure.getCause());
+                return null;
+            };
+        }
+    }
+
+    static class HandledOrders extends Journal.Listener {
+        @KafkaListener(id = "orders", idIsGroup = false, topics = "${queue}", errorHandler = "logging")
+        void on(String message) {
+            handle(message);
+        }
+    }
+
+    static class HandledBatches extends Journal.Listener {
+        @KafkaListener(id = "orders", idIsGroup = false, topics = "${queue}", errorHandler = "logging", batch = "true")
+        void on(List<String> messages) {
+            messages.forEach(this::handle);
+        }
+    }
+
+    static class HandledRetries extends Journal.Listener {
+        @RetryableTopic(attempts = "2")
+        @KafkaListener(id = "orders", idIsGroup = false, topics = "${queue}", errorHandler = "logging")
+        void on(String message) {
+            handle(message);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {HandledOrders.class, HandledBatches.class, HandledRetries.class})
+    void refusalBypassesTheErrorHandlerOfTheListener(Class<?> listener) throws Exception {
+        checkRefusedMessageIsKept(List.of(listener, LoggingHandler.class), "spring.kafka.consumer.fetch-max-wait=20ms", "spring.kafka.consumer.max-poll-records=1",
+                "spring.kafka.listener.ack-mode=" + (listener == HandledBatches.class ? "batch" : "record"));
+        assertThat(journal.errors).singleElement().isInstanceOf(IllegalArgumentException.class);
     }
 
     static class Batches extends Journal.Listener {

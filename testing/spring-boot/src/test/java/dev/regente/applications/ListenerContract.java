@@ -1,5 +1,14 @@
 package dev.regente.applications;
 
+import org.springframework.transaction.support.TransactionTemplate;
+import dev.regente.election.fencing.StaleTokenException;
+import dev.regente.election.spring.TransactionFence;
+import dev.regente.election.spring.LeaderOnly;
+import org.slf4j.LoggerFactory;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.core.AppenderBase;
+import java.util.concurrent.CopyOnWriteArrayList;
 import static dev.regente.applications.Instances.health;
 import static dev.regente.applications.Instances.leads;
 import static dev.regente.support.Await.await;
@@ -91,6 +100,38 @@ abstract class ListenerContract {
         assertThat(done).isNotDone();
         journal.endSlowMessage();
         done.get();
+    }
+
+    @Test
+    void refusalThatTheMethodCatchesIsLoggedAndNotRedelivered() throws Exception {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                lines.add(event.getFormattedMessage());
+            }
+        };
+        Logger log = (Logger) LoggerFactory.getLogger(LeaderOnly.class);
+        appender.start();
+        log.addAppender(appender);
+        try {
+            var a = instances.startLeader("a", List.of(listener()));
+            journal.action = token -> {
+                try {
+                    a.getBean(TransactionTemplate.class).executeWithoutResult(status -> a.getBean(TransactionFence.class).atCommit("orders", Long.parseLong(token)));
+                } catch (StaleTokenException e) {
+                    journal.errors.add(e);
+                }
+            };
+            instances.send("2", "1", "3");
+            journal.awaitHandled("3");
+            await(() -> lines.toString().contains("'orders' may have lost a message"), () -> lines);
+        } finally {
+            log.detachAppender(appender);
+        }
+        assertThat(journal.errors).hasSize(1);
+        assertThat(journal.messages()).containsExactly("2", "1", "3");
+        assertThat(lines).noneMatch(line -> line.contains("not one annotated method"));
     }
 
     /** Refuses the first message more often than the application's retries allow. */

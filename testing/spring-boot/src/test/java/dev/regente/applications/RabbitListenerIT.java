@@ -1,5 +1,7 @@
 package dev.regente.applications;
 
+import static org.mockito.Mockito.mock;
+import org.springframework.amqp.rabbit.listener.api.RabbitListenerErrorHandler;
 import static dev.regente.applications.Instances.health;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,6 +78,31 @@ class RabbitListenerIT extends ListenerContract {
                 "spring.rabbitmq.listener.type=" + type,
                 retry + "enabled=true",
                 retry + "initial-interval=1ms");
+    }
+
+    static class HandledOrders extends Journal.Listener {
+        @RabbitListener(id = "orders", queues = "${queue}", errorHandler = "logging")
+        void on(String message) {
+            handle(message);
+        }
+
+        /** A mock, because the method's parameters differ between the versions of Spring. */
+        @Bean
+        static RabbitListenerErrorHandler logging(Journal journal) {
+            return mock(RabbitListenerErrorHandler.class, call -> {
+                if (call.getMethod().getName().equals("handleError")) {
+                    journal.errors.add(call.<Throwable>getArgument(call.getArguments().length - 1).getCause());
+                }
+                return null;
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"simple", "direct"})
+    void refusalBypassesTheErrorHandlerOfTheListener(String type) throws Exception {
+        checkRefusedMessageIsKept(List.of(HandledOrders.class), "spring.rabbitmq.listener.type=" + type);
+        assertThat(journal.errors).singleElement().isInstanceOf(IllegalArgumentException.class);
     }
 
     /** Runs no task, as if the machine were too busy to begin the consumers. */

@@ -109,6 +109,7 @@ class WholeApplicationIT {
             assertThat(post(b, "election/rare")).contains("\"done\":false");
             post(a, "election/rare");
             awaitRun(a, "rare", "a");
+            assertThat(post(b, "election/rare/skip?slot=2026-03-01T10:00:00Z")).contains("can be skipped");
 
             await("a transfer", () -> post(a, "election").contains("\"done\":true"));
             checkLeader(instances, "b", b, a);

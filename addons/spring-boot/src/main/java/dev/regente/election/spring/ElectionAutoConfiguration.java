@@ -84,14 +84,7 @@ public class ElectionAutoConfiguration {
                     if (components != null) {
                         components.wakeWatcher();
                     }
-                    try {
-                        events.publishElected(lead);
-                    } catch (Throwable e) {
-                        if (stepsDown && work != null) {
-                            work.mainGroup().drainBeforeStepDown(lead);
-                        }
-                        throw e;
-                    }
+                    events.publishElected(lead);
                 })
                 .onRevoked((lead, reason) -> {
                     if (components != null) {

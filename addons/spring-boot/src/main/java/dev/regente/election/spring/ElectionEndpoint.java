@@ -4,20 +4,20 @@ import dev.regente.election.Election;
 import dev.regente.election.HandOffResult;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Leadership;
+import dev.regente.election.spring.internal.groups.JobGroup;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyMethod;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -29,11 +29,10 @@ import org.springframework.scheduling.TaskScheduler;
 
 /**
  * The actuator endpoint {@code election}. It shows the state of the election and of the jobs, transfers leadership, and
- * runs a job on demand.
+ * runs or skips a job on demand.
  */
 @Endpoint(id = "election")
 public final class ElectionEndpoint {
-    private static final long HAND_OFF_SECONDS = 10;
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(2);
 
     private final ObjectProvider<LeaderElection> elections;
@@ -138,16 +137,10 @@ public final class ElectionEndpoint {
                     "leadership cannot be transferred, because this application has no election or only a"
                             + " FakeElection for tests");
         }
-        try {
-            HandOffResult result = jobs.mainGroup()
-                    .transferLeadership(election, target == null ? 0 : target)
-                    .get(HAND_OFF_SECONDS, TimeUnit.SECONDS);
-            return result.done()
-                    ? Map.of("done", true, "leader", result.target().number())
-                    : createRefusalResponse(result.reason());
-        } catch (ExecutionException | TimeoutException e) {
-            return createRefusalResponse("the election did not confirm the transfer within " + HAND_OFF_SECONDS + " s");
-        }
+        HandOffResult result = JobGroup.transferLeadership(election, target == null ? 0 : target);
+        return result.done()
+                ? Map.of("done", true, "leader", result.target().number())
+                : createRefusalResponse(result.reason());
     }
 
     /**
@@ -158,13 +151,9 @@ public final class ElectionEndpoint {
     @WriteOperation
     @SuppressWarnings("FutureReturnValueIgnored") // the scheduler logs a failure
     public Map<String, Object> run(@Selector String job) {
-        LeaderOnlyMethod method = jobs.jobs().stream()
-                .filter(each -> each.name().equals(job))
-                .findFirst()
-                .orElse(null);
+        LeaderOnlyMethod method = findJob(job);
         if (method == null) {
-            return createRefusalResponse("there is no job '" + job + "'; the jobs are "
-                    + jobs.jobs().stream().map(LeaderOnlyMethod::name).toList());
+            return refuseUnknownJob(job);
         }
         if (method.annotation().exactlyOnce()) {
             return createRefusalResponse(job + " is an exactly-once job, and cannot be run outside its schedule");
@@ -186,6 +175,47 @@ public final class ElectionEndpoint {
         return begins
                 ? Map.of("done", true)
                 : createRefusalResponse(job + " is already running on this node: wait until it has ended");
+    }
+
+    /**
+     * Skips the scheduled run that an exactly-once job keeps retrying; see {@link
+     * dev.regente.election.schedule.ScheduledJob#skip}. Any instance that has the job accepts the request.
+     *
+     * @param action the last part of the path, which must be {@code skip}
+     * @param slot the time of that run, such as {@code 2026-03-01T10:00:00Z}
+     */
+    @WriteOperation
+    public Map<String, Object> skip(@Selector String job, @Selector String action, String slot) {
+        LeaderOnlyMethod method = findJob(job);
+        if (method == null) {
+            return refuseUnknownJob(job);
+        } else if (!action.equals("skip")) {
+            return createRefusalResponse("there is no action '" + action + "'; the only one is skip");
+        } else if (!method.annotation().exactlyOnce()) {
+            return createRefusalResponse("only a run of an exactly-once job can be skipped, and " + job + " is none");
+        }
+        try {
+            return method.job().skip(Instant.parse(slot))
+                    ? Map.of("done", true)
+                    : createRefusalResponse(job + " has no unfinished run at " + slot
+                            + "; the leader's whyNotRunning names the run that fails");
+        } catch (DateTimeParseException e) {
+            return createRefusalResponse("the slot '" + slot + "' is not a time such as 2026-03-01T10:00:00Z");
+        } catch (IOException | SQLException e) {
+            return createRefusalResponse("the database did not confirm the skip; it is safe to try again: " + e);
+        }
+    }
+
+    private @Nullable LeaderOnlyMethod findJob(String name) {
+        return jobs.jobs().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Map<String, Object> refuseUnknownJob(String name) {
+        return createRefusalResponse("there is no job '" + name + "'; the jobs are "
+                + jobs.jobs().stream().map(LeaderOnlyMethod::name).toList());
     }
 
     private static Map<String, Object> createRefusalResponse(String reason) {

@@ -112,6 +112,10 @@ record ElectionHealth(Optional<String> downReason, Map<String, Object> details) 
         if (!groups.isEmpty()) {
             details.put("groups", groups);
         }
+        List<String> longRuns = jobs.describeLongRuns();
+        if (!longRuns.isEmpty()) {
+            details.put("longRuns", longRuns);
+        }
         if (!overdue.isEmpty()) {
             details.put("overdueSlots", overdue);
         }

@@ -80,7 +80,8 @@ public @interface LeaderOnly {
 
     /**
      * How long the next run waits if the previous run has not finished and its instance has stopped sending heartbeats,
-     * such as {@code 2m}; by default 30 s. This does not limit how long a run may take on a healthy instance. May
+     * such as {@code 2m}; by default 30 s. This does not limit how long a run may take on a healthy instance, but a
+     * longer run of a {@code fixedDelay} method is logged, because it may hang. May
      * contain {@code ${...}}.
      *
      * @see dev.regente.election.schedule.ScheduledJob#silenceLimit

@@ -98,9 +98,9 @@ public class LeaderOnlyConfiguration {
     }
 
     @Bean
-    LeadershipTransfer regenteTransfer(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
+    LeadershipTransfer regenteTransfer(ObjectProvider<LeaderElection> elections) {
         return target -> elections.getIfUnique() instanceof Election election
-                ? jobs.mainGroup().transferLeadership(election, target)
+                ? CompletableFuture.completedFuture(JobGroup.transferLeadership(election, target))
                 : CompletableFuture.completedFuture(new HandOffResult(
                         false,
                         null,

@@ -4,9 +4,8 @@ import dev.regente.election.HandOffResult;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A bean that transfers leadership gracefully: it first waits for this node's {@link LeaderOnly} work to end. Use it
- * instead of {@link dev.regente.election.Election#handOff}, which does not wait, so the next leader might start the
- * same work while it is still running on this node.
+ * A bean that transfers leadership gracefully: it first waits for this node's {@link LeaderOnly} work to end. So does
+ * {@link dev.regente.election.Election#handOff}, but this bean also exists in tests that have a fake election.
  */
 public interface LeadershipTransfer {
     /**

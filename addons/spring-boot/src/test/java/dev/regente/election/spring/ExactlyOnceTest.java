@@ -150,6 +150,35 @@ class ExactlyOnceTest {
     }
 
     @Test
+    void operatorSkipsOnlyTheSlotThatFails() throws Exception {
+        SlotStore store = SlotStore.inDatabase(database);
+        store.replace("billing", null, new Slot(yearsAgo(4), 1, true));
+        failingSlot = yearsAgo(2);
+        try (CapturedLog log = new CapturedLog();
+                var context = TestContext.start(election, Billing.class)) {
+            LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
+            var job = jobs.jobs().get(0).job();
+            job.runDue(election);
+            ElectionEndpoint endpoint = new ElectionEndpoint(context.getBeanProvider(LeaderElection.class), jobs);
+            String slot = failingSlot.toString();
+            assertThat(endpoint.skip("other", "skip", slot).toString()).contains("no job 'other'");
+            assertThat(endpoint.skip("billing", "run", slot).toString()).contains("no action 'run'");
+            assertThat(endpoint.skip("billing", "skip", "noon").toString()).contains("'noon' is not a time");
+            assertThat(endpoint.skip("billing", "skip", newest.toString()).toString())
+                    .contains("no unfinished run");
+
+            assertThat(endpoint.skip("billing", "skip", slot)).containsEntry("done", true);
+            assertThat(endpoint.skip("billing", "skip", slot)).containsEntry("done", false);
+            job.runDue(election.lead(9)); // a new token ends the pause before the retry
+            assertThat(invoices()).containsExactly(yearsAgo(3), yearsAgo(1), newest);
+            assertThat(job.whyNotRunning()).isEmpty();
+            assertThat(store.read("billing/skipped-" + failingSlot.toEpochMilli()))
+                    .isPresent();
+            assertThat(log.text()).contains(slot + " was skipped on request");
+        }
+    }
+
+    @Test
     void callOfATestHasTheSlotThatItGives() throws Exception {
         failingSlot = null;
         try (var context = TestContext.start(election, Billing.class)) {

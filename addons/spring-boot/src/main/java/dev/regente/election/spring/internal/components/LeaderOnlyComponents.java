@@ -120,6 +120,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
             }
             LeaderElection election = elections.getObject();
             group.markUsed();
+            group.connectToElection();
             Thread watcher = new Thread(() -> watchLeadership(election), "regente-components");
             // A non-daemon thread keeps a follower's JVM alive, as the listeners' threads would if they were running.
             watcher.setDaemon(false);
@@ -253,7 +254,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
         LOG.warn("a @LeaderOnly component cannot start, so this node steps down to let another node try."
                 + " If it is elected again, it stays the leader and keeps retrying");
         hasSteppedDown = true;
-        group.drainBeforeStepDown(lead);
+        group.runningWork().pauseForRestOf(lead);
         // Followers without a connection to this node notice the step-down only when they read the lease store, which
         // they do three or four times per lease.
         Duration unnoticed = election.port() == 0 ? election.config().lease().dividedBy(2) : Duration.ZERO;

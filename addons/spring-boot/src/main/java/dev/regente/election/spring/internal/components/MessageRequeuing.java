@@ -1,11 +1,11 @@
 package dev.regente.election.spring.internal.components;
 
 import static dev.regente.election.spring.internal.components.ListenerContainerAdapter.invokeIfPresent;
+import static dev.regente.election.spring.internal.fence.FenceRefusals.isFencingRefusal;
 
-import dev.regente.election.NotLeaderException;
-import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.fence.FenceRefusals;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,6 @@ import org.springframework.util.backoff.FixedBackOff;
  */
 final class MessageRequeuing {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
-    private static final int MAX_CAUSES = 20;
     private static final long POLL_MILLIS = 100;
     /**
      * The longest time for which a consumer pauses after a fencing check has refused its handler. The pause normally
@@ -56,6 +55,17 @@ final class MessageRequeuing {
      * be running.
      */
     static void configure(String id, SmartLifecycle container) {
+        ListenerMethod listener = ListenerMethod.of(id, container);
+        List<String> untested = TestedSetUps.findDifferences(container, listener);
+        if (!untested.isEmpty()) {
+            LOG.warn(
+                    "the listener '{}' has a set-up that Regente does not test: {}. There is no promise that it stops in time,"
+                            + " restarts after an error, or keeps a message that a fence refuses. The tested set-ups are in"
+                            + " docs/library/spring-components.md",
+                    id,
+                    String.join("; ", untested));
+        }
+        listener.interceptRefusals();
         if (invokeIfPresent(container, "getAdviceChain") != null) {
             configureRabbit(id, container);
         } else if (invokeIfPresent(container, "getShareConsumerRecordRecoverer") != null) {
@@ -74,13 +84,6 @@ final class MessageRequeuing {
 
     private static void warn(String id, String causeAndRemedy) {
         LOG.warn("the listener '{}' can lose a message whose handler a fence refuses: {}", id, causeAndRemedy);
-    }
-
-    private static boolean isFencingRefusal(@Nullable Object failure) {
-        return failure instanceof Throwable thrown
-                && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                        .limit(MAX_CAUSES)
-                        .anyMatch(cause -> cause instanceof NotLeaderException || cause instanceof StaleTokenException);
     }
 
     /**
@@ -218,7 +221,7 @@ final class MessageRequeuing {
                 .findFirst()
                 .orElseThrow();
         MethodInterceptor recoverer = recovery -> {
-            if (Stream.of(recovery.getArguments()).anyMatch(MessageRequeuing::isFencingRefusal)) {
+            if (Stream.of(recovery.getArguments()).anyMatch(FenceRefusals::isFencingRefusal)) {
                 pauseUntilStopped(id, container);
                 return release;
             }

@@ -93,6 +93,7 @@ final class FencedTransaction implements TransactionSynchronization {
     /** Makes sure that the transaction does not commit. */
     void preventCommit(RuntimeException reason) {
         refusal = reason;
+        FenceRefusals.countIfRefusal(reason);
         boolean isUndoneByCallback = commitStep == null
                 || commitStep.equals("afterCommit")
                 || (commitStep.equals("beforeCommit") && markRollbackOnly.getAsBoolean());
@@ -137,7 +138,12 @@ final class FencedTransaction implements TransactionSynchronization {
             throw refusal;
         }
         if (endIdleLimit == null) {
-            endIdleLimit = check.run(false);
+            try {
+                endIdleLimit = check.run(false);
+            } catch (RuntimeException e) {
+                FenceRefusals.countIfRefusal(e);
+                throw e;
+            }
         }
     }
 

@@ -195,7 +195,7 @@ final class GroupBalancer {
             RunningWork work = group.runningWork();
             work.beginTransfer();
             try {
-                work.awaitEnd(config.lease());
+                work.awaitEnd(config.lease(), Thread.currentThread(), lead::isValid);
                 if (!work.runningWorkNames().isEmpty() || !lead.isValid()) {
                     return false;
                 }

@@ -2,13 +2,15 @@ package dev.regente.election.spring.internal.groups;
 
 import dev.regente.election.Election;
 import dev.regente.election.HandOffResult;
-import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
+import dev.regente.election.PausableWork;
+import dev.regente.election.Safety;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.spring.LeaderOnly;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Before this node gives up that leadership gracefully, the group stops new work from starting and waits for running
  * work to end.
  */
-public final class JobGroup {
+public final class JobGroup implements PausableWork {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
     /** A wait that is shorter than this is not logged. */
     private static final Duration QUIET_WAIT = Duration.ofMillis(200);
@@ -56,17 +58,39 @@ public final class JobGroup {
         return work;
     }
 
-    /**
-     * Prevents new work for the rest of the leadership {@code lead}, and waits for running work to end. The caller then
-     * steps down.
-     */
-    public void drainBeforeStepDown(Lead lead) {
-        work.pauseForRestOf(lead);
-        awaitRunningWorkOrWarn(stopTimeout);
+    /** Makes the election wait for this group's work before it gives up the leadership. */
+    public void connectToElection() {
+        // config() returns null if the election is a mock.
+        if (election() instanceof Election real
+                && real.config() != null
+                && real.config().safety() != Safety.CLASSIC) {
+            real.control().waitFor(this);
+        }
     }
 
-    public void awaitRunningWorkOrWarn(Duration atMost) {
-        List<String> names = awaitRunningWork(atMost);
+    @Override
+    public void pause() {
+        work.beginTransfer();
+    }
+
+    @Override
+    public Optional<String> awaitEnd(Thread requester, BooleanSupplier leads) {
+        List<String> names = awaitRunningWork(stopTimeout, requester, leads);
+        return names.isEmpty() || !leads.getAsBoolean()
+                ? Optional.empty()
+                : Optional.of("this work is still running after " + stopTimeout.toSeconds() + " s: " + names
+                        + ". To wait longer, raise regente.stop-timeout");
+    }
+
+    @Override
+    public void resume() {
+        work.endTransfer();
+    }
+
+    /** Waits for running work with or without the leadership, because the beans that it uses are about to stop. */
+    public void awaitBeforeShutdown(Duration atMost) {
+        List<String> names = awaitRunningWork(atMost, Thread.currentThread(), () -> true);
+        work.abandon();
         if (!names.isEmpty()) {
             LOG.error(
                     "giving up leadership after {} s although this work is still running: {}. Another node"
@@ -77,61 +101,35 @@ public final class JobGroup {
     }
 
     /** Waits until running work has ended. Returns the names of the work that is still running after {@code atMost}. */
-    private List<String> awaitRunningWork(Duration atMost) {
+    private List<String> awaitRunningWork(Duration atMost, Thread requester, BooleanSupplier isNeeded) {
         // Usually the running work is only a brief periodic check that finds no job due.
-        work.awaitEnd(atMost.compareTo(QUIET_WAIT) < 0 ? atMost : QUIET_WAIT);
-        List<String> names = work.runningWorkNames();
-        if (!names.isEmpty()) {
+        work.awaitEnd(atMost.compareTo(QUIET_WAIT) < 0 ? atMost : QUIET_WAIT, requester, isNeeded);
+        List<String> names = work.runningWorkNames(requester);
+        if (!names.isEmpty() && isNeeded.getAsBoolean()) {
             LOG.info(
                     "waiting up to {} s for this work to end before giving up leadership: {}",
                     atMost.toSeconds(),
                     names);
-            work.awaitEnd(atMost);
-            names = work.runningWorkNames();
+            work.awaitEnd(atMost, requester, isNeeded);
+            names = work.runningWorkNames(requester);
         }
         return names;
     }
 
     /**
-     * Transfers leadership gracefully, after the running work has ended. If the leader has opened no port, it cannot
+     * Transfers the leadership, and blocks until the election has answered. If the leader has opened no port, it cannot
      * contact a successor, so the transfer is refused before any work is stopped.
      *
      * @param target the node number of the next leader, or 0 to let the election choose
      */
-    public CompletableFuture<HandOffResult> transferLeadership(Election real, int target) {
+    public static HandOffResult transferLeadership(Election real, int target) {
         if (real.isLeader() && real.port() == 0) {
-            return CompletableFuture.completedFuture(new HandOffResult(
+            return new HandOffResult(
                     false,
                     null,
                     "nobody-to-hand-over-to: a transfer needs connections between the instances. Leave regente.open-port on,"
-                            + " and with Kubernetes set regente.key; or shut this instance down"));
+                            + " and with Kubernetes set regente.key; or shut this instance down");
         }
-        return drainAndTransfer(() -> real.handOff(target));
-    }
-
-    /**
-     * Pauses new work, waits for running work to end, and then transfers leadership. Work may start again once the
-     * election has answered.
-     *
-     * @param handOff asks the election for the transfer; not called if work is still running after the stop timeout
-     * @return the answer of the election, or a refusal with the names of the work that is still running
-     */
-    public CompletableFuture<HandOffResult> drainAndTransfer(Supplier<CompletableFuture<HandOffResult>> handOff) {
-        work.beginTransfer();
-        CompletableFuture<HandOffResult> answer;
-        try {
-            List<String> names = awaitRunningWork(stopTimeout);
-            answer = names.isEmpty()
-                    ? handOff.get()
-                    : CompletableFuture.completedFuture(new HandOffResult(
-                            false,
-                            null,
-                            "this node stays the leader, because this work is still running after "
-                                    + stopTimeout.toSeconds() + " s: " + names
-                                    + ". Try again later, or set a longer regente.stop-timeout"));
-        } catch (RuntimeException e) {
-            answer = CompletableFuture.failedFuture(e);
-        }
-        return answer.whenComplete((result, failure) -> work.endTransfer());
+        return real.handOff(target).join();
     }
 }

@@ -114,6 +114,7 @@ public final class JobGroups {
         }
         group.runningWork().resume();
         Election election = node.election(name).open();
+        election.control().waitFor(group);
         elections.put(name, election);
         balancer.add(election, group);
     }
@@ -144,7 +145,7 @@ public final class JobGroups {
      */
     public void endStop(long beganNanos) {
         elections.forEach((name, election) -> {
-            groups.get(name).awaitRunningWorkOrWarn(stopTimeout.minusNanos(System.nanoTime() - beganNanos));
+            groups.get(name).awaitBeforeShutdown(stopTimeout.minusNanos(System.nanoTime() - beganNanos));
             elections.remove(name);
             election.close();
         });

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ public final class RunningWork {
 
     private final List<Work> works = new ArrayList<>();
     private boolean stopping;
+    /** Whether a shutdown has waited for the work already, so that the election need not wait again. */
+    private boolean isAbandoned;
     /** The number of leadership transfers that are waiting for work to end, or for the election's answer. */
     private int pendingTransfers;
     /** The leadership that this node is giving up, or null. */
@@ -69,7 +72,7 @@ public final class RunningWork {
     }
 
     /** Pauses new work for the rest of the leadership {@code lead}. */
-    synchronized void pauseForRestOf(Lead lead) {
+    public synchronized void pauseForRestOf(Lead lead) {
         endingLead = lead;
     }
 
@@ -81,6 +84,12 @@ public final class RunningWork {
     /** Lets new work begin again after {@link #pause}. */
     public synchronized void resume() {
         stopping = false;
+        isAbandoned = false;
+    }
+
+    /** Makes nobody wait for the running work until {@link #resume}. */
+    synchronized void abandon() {
+        isAbandoned = true;
     }
 
     /**
@@ -89,8 +98,12 @@ public final class RunningWork {
      * for it would deadlock.
      */
     synchronized List<String> runningWorkNames() {
+        return runningWorkNames(Thread.currentThread());
+    }
+
+    synchronized List<String> runningWorkNames(Thread requester) {
         return works.stream()
-                .filter(work -> work.thread() != Thread.currentThread() && !isInExit(work.thread()))
+                .filter(work -> !isAbandoned && work.thread() != requester && !isInExit(work.thread()))
                 .map(Work::name)
                 .distinct()
                 .toList();
@@ -103,13 +116,15 @@ public final class RunningWork {
     }
 
     /**
-     * Waits until all work on other threads has ended, or the time is over. Returns early if the calling thread is
-     * interrupted.
+     * Waits until all work but that of {@code requester} has ended, or the time is over. Returns early if the calling
+     * thread is interrupted, or {@code isNeeded} returns false.
      */
-    synchronized void awaitEnd(Duration atMost) {
+    synchronized void awaitEnd(Duration atMost, Thread requester, BooleanSupplier isNeeded) {
         try {
             long left = TimeUnit.NANOSECONDS.convert(atMost);
-            while (left > 0 && !runningWorkNames().isEmpty()) {
+            while (left > 0
+                    && isNeeded.getAsBoolean()
+                    && !runningWorkNames(requester).isEmpty()) {
                 // Wake up periodically, because a thread that calls System.exit sends no notification.
                 long before = System.nanoTime();
                 TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, RECHECK_NANOS));

@@ -79,6 +79,7 @@ public final class JobFactory {
             boolean isScheduled = isScheduling
                     && (schedule.hasOtherSchedules() || !schedule.slots().isEmpty());
             method.setGroup(groups.getOrCreate(group == null ? "" : group, isScheduled));
+            setSilenceLimit(method, method.longRuns()::setLimit);
             if (method.annotation().exactlyOnce() && schedule.hasOtherSchedules()) {
                 throw ExactlyOnceJobFactory.createNoFixedScheduleException(method.name());
             } else if (schedule.slots().isEmpty()) {

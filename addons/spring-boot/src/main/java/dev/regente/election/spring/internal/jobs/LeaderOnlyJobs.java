@@ -140,6 +140,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (mainGroup().election() == null) {
             throw SettingException.noElection("@LeaderOnly methods");
         }
+        mainGroup().connectToElection();
         factory.createJobs(added, methods, isSchedulingEnabled());
         for (LeaderOnlyMethod method : added) {
             if (method.job() != null) {
@@ -310,6 +311,9 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         Runnable call = () -> ran[0] = election.tryAsLeader(token -> {
             long outerToken = CurrentJobContext.swapToken(token);
             long start = System.nanoTime();
+            boolean repeatsWithoutSlots =
+                    method != null && method.job() == null && SpringSchedule.isRecurring(method.method());
+            Runnable endWatch = repeatsWithoutSlots ? method.longRuns().begin(name) : () -> {};
             try {
                 if (method == null) {
                     invocation.proceed();
@@ -319,6 +323,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
             } catch (Throwable e) {
                 thrown[0] = e;
             }
+            endWatch.run();
             CurrentJobContext.swapToken(outerToken);
             Duration time = Duration.ofNanos(System.nanoTime() - start);
             listener.ran(name, Instant.now(), time, thrown[0]);
@@ -353,6 +358,13 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         return methods.stream().filter(method -> method.job() != null).toList();
     }
 
+    /** Describes the runs of methods without slots that have outlasted their silence limit on this instance. */
+    public List<String> describeLongRuns() {
+        return methods.stream()
+                .flatMap(method -> method.longRuns().describeLongRuns(method.name()))
+                .toList();
+    }
+
     /** Returns Spring's scheduler, or null if the application does not schedule. */
     @Nullable
     public TaskScheduler scheduler() {
@@ -376,7 +388,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         long began = System.nanoTime();
         mainGroup().runningWork().pause();
         groups.beginStop();
-        mainGroup().awaitRunningWorkOrWarn(stopTimeout);
+        mainGroup().awaitBeforeShutdown(stopTimeout);
         groups.endStop(began);
         running = false;
     }

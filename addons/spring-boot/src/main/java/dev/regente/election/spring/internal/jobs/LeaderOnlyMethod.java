@@ -70,6 +70,8 @@ public final class LeaderOnlyMethod {
     /** The failures that have not been passed to the scheduler's {@code ErrorHandler} yet. */
     private final Queue<Throwable> unhandled = new ConcurrentLinkedQueue<>();
 
+    private final LongRunWatch longRuns = new LongRunWatch();
+
     private volatile @Nullable Throwable lastReported;
     private volatile @Nullable SpringRunReporter reports;
     private volatile @Nullable JobGroup group;
@@ -162,6 +164,10 @@ public final class LeaderOnlyMethod {
     @Nullable
     ExclusiveCallRunner exclusiveCalls() {
         return exclusiveCalls;
+    }
+
+    LongRunWatch longRuns() {
+        return longRuns;
     }
 
     void setExclusiveCalls(ExclusiveCallRunner calls) {

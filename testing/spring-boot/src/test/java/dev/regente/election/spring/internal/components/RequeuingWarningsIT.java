@@ -29,7 +29,7 @@ import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.ContainerProperties.ShareAckMode;
 import org.springframework.kafka.listener.ShareKafkaMessageListenerContainer;
 
-/** Each container that can lose a refused message is named in a warning, and no other. No container is started. */
+/** Each container that is untested or can lose a refused message is named in a warning, and no other. No container is started. */
 class RequeuingWarningsIT {
     private static ContainerProperties properties(Consumer<ContainerProperties> change) {
         ContainerProperties properties = new ContainerProperties("orders");
@@ -55,12 +55,14 @@ class RequeuingWarningsIT {
     static Stream<Arguments> containers() {
         return Stream.of(
                 arguments("", kafka(Map.of(), all -> {})),
-                arguments("", share(ShareAckMode.EXPLICIT)),
+                arguments("does not test: container is ShareKafka", share(ShareAckMode.EXPLICIT)),
+                arguments("does not test: acknowledgeMode is MANUAL", rabbit(AcknowledgeMode.MANUAL)),
+                arguments("does not test: ackMode is MANUAL", kafka(Map.of(), all -> all.setAckMode(ContainerProperties.AckMode.MANUAL))),
                 arguments("", rabbit(AcknowledgeMode.AUTO)),
                 arguments("enable.auto.commit", kafka(Map.of("enable.auto.commit", true), all -> {})),
                 arguments("AfterRollbackProcessor", kafka(Map.of(), all -> all.setKafkaAwareTransactionManager(mock()))),
-                arguments("IMPLICIT", share(ShareAckMode.IMPLICIT)),
-                arguments("NONE", rabbit(AcknowledgeMode.NONE)),
+                arguments("IMPLICIT. Use", share(ShareAckMode.IMPLICIT)),
+                arguments("NONE. Use", rabbit(AcknowledgeMode.NONE)),
                 arguments("cannot make a SmartLifecycle", mock(SmartLifecycle.class)));
     }
 
@@ -89,8 +91,8 @@ class RequeuingWarningsIT {
         }
 
         assertThat(messages)
-                .filteredOn(message -> message.contains(id))
+                .filteredOn(message -> message.contains(id) && message.contains(cause))
                 .hasSize(cause.isEmpty() ? 0 : 1)
-                .allMatch(message -> message.startsWith("WARN") && message.contains(cause));
+                .allMatch(message -> message.startsWith("WARN"));
     }
 }

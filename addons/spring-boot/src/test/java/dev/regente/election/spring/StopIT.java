@@ -1,16 +1,18 @@
 package dev.regente.election.spring;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.Election;
 import dev.regente.election.HandOffResult;
 import dev.regente.election.Lead;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.internal.node.ElectionLifecycle;
 import dev.regente.election.testing.FakeElection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,9 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** Tests that a shutdown and a leadership transfer wait until the leader's work has ended. */
-class StopTest {
+class StopIT {
     private static final List<String> EVENTS = Collections.synchronizedList(new ArrayList<>());
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -136,56 +139,56 @@ class StopTest {
         work.get();
     }
 
+    /** An election of the application's own, which runs before the starter sees it. */
+    private static Election startAlone() throws Exception {
+        Election election = Election.builder("own")
+                .node(1)
+                .peers("1=127.0.0.1:0")
+                .volatileData()
+                .lease(Duration.ofMinutes(2))
+                .withoutWarmUp()
+                .build()
+                .start();
+        await(election::isLeader);
+        return election;
+    }
+
     @Test
     void handOverWaitsForWorkAndLetsNoneBegin() throws Exception {
-        FakeElection election = FakeElection.leading();
-        try (var context = TestContext.start(election, Beans.class)) {
+        try (Election election = startAlone();
+                var context = TestContext.start(election, Beans.class, "regente.stop-timeout", "5m")) {
             Payroll payroll = context.getBean(Payroll.class);
             Future<?> work = threads.submit(() -> {
                 payroll.pay();
                 return null;
             });
             payroll.begun().await();
-            LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
-            CompletableFuture<HandOffResult> answer = new CompletableFuture<>();
-            CountDownLatch asked = new CountDownLatch(1);
-            Future<HandOffResult> drainAndTransfer = threads.submit(() -> jobs.mainGroup()
-                    .drainAndTransfer(() -> {
-                        EVENTS.add("handed over");
-                        asked.countDown();
-                        return answer;
-                    })
-                    .get());
-            while (!jobs.mainGroup().runningWork().isPaused()) {
-                Thread.onSpinWait();
-            }
+            Future<?> transfer = election.handOff(0).thenAccept(result -> EVENTS.add(result.reason()));
             payroll.report();
             payroll.mayEnd().countDown();
             work.get();
-            asked.await();
+            transfer.get();
             payroll.report();
-            answer.complete(new HandOffResult(true, null, ""));
-            assertThat(drainAndTransfer.get().done()).isTrue();
-            payroll.report();
-            assertThat(EVENTS).containsExactly("paid", "handed over", "reported");
+            assertThat(EVENTS).containsExactly("paid", "nobody-to-hand-over-to", "reported");
+
+            payroll.end(() -> assertThat(election.handOff(0).join().reason())
+                    .as("a job does not wait for itself")
+                    .isEqualTo("nobody-to-hand-over-to"));
         }
     }
 
     @Test
     void handOverIsRefusedWhileWorkDoesNotEnd() throws Exception {
-        try (var context = TestContext.start(FakeElection.leading(), Beans.class, "regente.stop-timeout", "10ms")) {
+        try (Election election = startAlone();
+                var context = TestContext.start(election, Beans.class, "regente.stop-timeout", "10ms")) {
             Payroll payroll = context.getBean(Payroll.class);
             Future<?> work = threads.submit(() -> {
                 payroll.pay();
                 return null;
             });
             payroll.begun().await();
-            HandOffResult result = context.getBean(LeaderOnlyJobs.class)
-                    .mainGroup()
-                    .drainAndTransfer(() -> {
-                        throw new AssertionError("handed over");
-                    })
-                    .get();
+            HandOffResult result =
+                    context.getBean(LeadershipTransfer.class).handOff(0).get();
             assertThat(result.done()).isFalse();
             assertThat(result.reason()).contains("[Payroll.pay]");
             payroll.report();
@@ -195,12 +198,12 @@ class StopTest {
         }
     }
 
-    /** As after a listener of {@link LeadershipEvent.Elected} that failed. */
+    /** As after a component that could not start. */
     @Test
     void nothingBeginsInLeadThatIsGivenUp() {
         AtomicBoolean valid = new AtomicBoolean(true);
         try (var context = TestContext.start(FakeElection.leading(), Beans.class)) {
-            context.getBean(LeaderOnlyJobs.class).mainGroup().drainBeforeStepDown(Lead.of(1, valid::get));
+            context.getBean(LeaderOnlyJobs.class).mainGroup().runningWork().pauseForRestOf(Lead.of(1, valid::get));
             context.getBean(Payroll.class).report();
             assertThat(EVENTS).isEmpty();
             valid.set(false);
@@ -225,6 +228,32 @@ class StopTest {
             context.start();
             context.getBean(Payroll.class).report();
             assertThat(EVENTS).containsExactly("gave up the lead", "reported");
+        }
+    }
+
+    static class Outbox {
+        @Scheduled(fixedDelay = 1000)
+        @LeaderOnly(silenceLimit = "1ms")
+        public void send() {
+            await(() -> EVENTS.contains("may end"));
+        }
+    }
+
+    @Test
+    void fixedDelayMethodThatHangsIsReportedUntilItEnds() throws Exception {
+        FakeElection election = FakeElection.leading();
+        try (CapturedLog log = new CapturedLog();
+                var context = TestContext.start(election, Outbox.class)) {
+            LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
+            Future<?> run = threads.submit(context.getBean(Outbox.class)::send);
+            await(() -> log.text().matches("(?s).*Outbox.send has been running for.*the stack of.*"), log::text);
+            election.follow(2);
+            assertThat(ElectionHealth.checkJobs(jobs).details().get("longRuns"))
+                    .asString()
+                    .contains("Outbox.send");
+            EVENTS.add("may end");
+            run.get();
+            assertThat(ElectionHealth.checkJobs(jobs).details()).isEmpty();
         }
     }
 }

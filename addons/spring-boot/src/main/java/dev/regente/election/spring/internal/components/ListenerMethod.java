@@ -1,0 +1,105 @@
+package dev.regente.election.spring.internal.components;
+
+import static dev.regente.election.spring.internal.components.ListenerContainerAdapter.invokeIfPresent;
+import static dev.regente.election.spring.internal.fence.FenceRefusals.isFencingRefusal;
+
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.fence.FenceRefusals;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Set;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The adapter through which a listener container calls the application's method. Spring has no public means to change
+ * it, so its fields are used by reflection.
+ */
+record ListenerMethod(String id, @Nullable Object adapter) {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
+    /** Kafka's wrappers, which let exceptions pass. */
+    private static final Set<String> WRAPPERS = Set.of(
+            "KafkaBackoffAwareMessageListenerAdapter",
+            "FilteringMessageListenerAdapter",
+            "FilteringBatchMessageListenerAdapter");
+
+    static ListenerMethod of(String id, Object container) {
+        Object properties = invokeIfPresent(container, "getContainerProperties");
+        Object listener = invokeIfPresent(properties == null ? container : properties, "getMessageListener");
+        while (listener != null && WRAPPERS.contains(listener.getClass().getSimpleName())) {
+            listener = invokeIfPresent(listener, "getDelegate");
+        }
+        return new ListenerMethod(id, listener);
+    }
+
+    /** Returns the annotated method; null if the listener has none or several. Call it before {@link #interceptRefusals}. */
+    @Nullable
+    Method findMethod() {
+        Object handler = readField(adapter, handlerField());
+        Object single = readField(handler, "invokerHandlerMethod");
+        return (Method) readField(single == null ? handler : single, "method");
+    }
+
+    private String handlerField() {
+        return readField(adapter, "handlerAdapter") == null ? "handlerMethod" : "handlerAdapter";
+    }
+
+    /** Lets a refusal bypass the annotation's {@code errorHandler}, and logs one that the method catches itself. */
+    void interceptRefusals() {
+        intercept(handlerField(), this::logCaughtRefusal);
+        intercept("errorHandler", handling -> {
+            for (Object argument : handling.getArguments()) {
+                if (isFencingRefusal(argument)) {
+                    throw (Throwable) argument;
+                }
+            }
+            return handling.proceed();
+        });
+    }
+
+    private @Nullable Object logCaughtRefusal(MethodInvocation call) throws Throwable {
+        long before = FenceRefusals.countOnThisThread();
+        boolean isPassedOn = false;
+        try {
+            return call.proceed();
+        } catch (Throwable e) {
+            isPassedOn = isFencingRefusal(e);
+            throw e;
+        } finally {
+            if (!isPassedOn && FenceRefusals.countOnThisThread() > before) {
+                LOG.error(
+                        "the listener '{}' may have lost a message: a fence refused its transaction, and its method caught the"
+                                + " exception. The message is not returned, because that could repeat what the method did instead."
+                                + " Let NotLeaderException and StaleTokenException leave the method",
+                        id);
+            }
+        }
+    }
+
+    private void intercept(String name, MethodInterceptor interceptor) {
+        Object target = readField(adapter, name);
+        if (target != null) {
+            Field field = ReflectionUtils.findField(adapter.getClass(), name);
+            ProxyFactory proxy = new ProxyFactory(target);
+            proxy.setProxyTargetClass(!field.getType().isInterface());
+            proxy.addAdvice(interceptor);
+            ReflectionUtils.makeAccessible(field);
+            ReflectionUtils.setField(
+                    field, adapter, proxy.getProxy(target.getClass().getClassLoader()));
+        }
+    }
+
+    /** Returns null if the target is null or has no such field. */
+    static @Nullable Object readField(@Nullable Object target, String name) {
+        Field field = target == null ? null : ReflectionUtils.findField(target.getClass(), name);
+        if (field == null) {
+            return null;
+        }
+        ReflectionUtils.makeAccessible(field);
+        return ReflectionUtils.getField(field, target);
+    }
+}
