@@ -2,26 +2,30 @@ package dev.regente.kit;
 
 import dev.regente.election.fencing.MemoryGuard;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The system that the simulator runs for a {@link SimulatedApplication}. Each run gets a new shared resource. */
 record ApplicationSystem<R>(
         Supplier<? extends R> resource,
         Consumer<SimulatedNode<R>> start,
-        Map<String, Predicate<? super R>> invariants,
+        ApplicationChecks.Goals<R> goals,
+        boolean failsCalls,
         ClientOperations calls,
-        SimulationThread thread)
+        SimulationThread thread,
+        AtomicReference<ApplicationReport> lastReport)
         implements SystemUnderTest {
 
     @Override
@@ -36,42 +40,45 @@ record ApplicationSystem<R>(
 
     @Override
     public SystemRun open(Scenario scenario) {
-        long failoverNanos =
-                scenario.cluster().timeoutNanos() + scenario.cluster().leaseNanos();
+        thread.tasks().unwind(ofEarlierRun -> true);
+        Scenario.Cluster cluster = scenario.cluster();
+        R created = resource.get();
+        Map<NodeId, ApplicationKernel<R>> processes = new TreeMap<>();
+        ApplicationChecks<R> checks = new ApplicationChecks<>(created, goals, processes);
+        lastReport.set(checks.report);
         ApplicationKernel.Shared<R> shared = new ApplicationKernel.Shared<>(
-                resource.get(), new MemoryGuard("the shared resource"), 2 * failoverNanos, thread);
-        Map<NodeId, SimulatedElection> elections = new HashMap<>();
-        return new ElectionWithServerSystem(
-                        (node, peers) -> {
-                            ApplicationKernel<R> process = new ApplicationKernel<>(node, shared, start);
-                            elections.put(node, process.simulatedElection());
-                            return process;
-                        },
-                        (node, notice, nanos) -> elections.get(node).onNotice(notice, nanos),
-                        notice -> List.of(),
-                        false,
-                        Set.of(),
-                        Optional.empty(),
-                        List.of(() -> createChecker(shared.resource())),
-                        simulation -> {},
-                        calls)
-                .open(scenario);
-    }
-
-    private Checker createChecker(R shared) {
-        return (occurrence, world) -> {
-            if (SimulatedCluster.SERVER.equals(occurrence.part())) {
-                invariants.forEach((name, holds) -> {
-                    if (!holds.test(shared)) {
-                        world.violation(
-                                name,
-                                occurrence.node(),
-                                occurrence.notices().isEmpty()
-                                        ? "after a call of your code"
-                                        : "after " + occurrence.notices().get(0));
-                    }
-                });
+                created,
+                new MemoryGuard("the shared resource"),
+                2 * (cluster.timeoutNanos() + cluster.leaseNanos()),
+                failsCalls,
+                checks::haveFaultsEnded,
+                !goals.progress().isEmpty(),
+                new AtomicReference<>(),
+                thread);
+        Checker crashes = (occurrence, world) -> {
+            if (occurrence.kind() == Occurrence.Kind.CRASHED && processes.containsKey(occurrence.node())) {
+                processes.remove(occurrence.node()).crash();
             }
         };
+        boolean hasVoters = AlgorithmCatalog.find(cluster).isEmpty()
+                && !cluster.safety().equals("classic")
+                && !cluster.algorithm().equals("database");
+        return new ElectionWithServerSystem(
+                        (node, peers) -> {
+                            processes.put(node, new ApplicationKernel<>(node, shared, start));
+                            return processes.get(node);
+                        },
+                        (node, notice, nanos) ->
+                                processes.get(node).simulatedElection().onNotice(notice, nanos),
+                        notice -> List.of(),
+                        hasVoters && thread.has(SimulationThread.Feature.CONSENT),
+                        Set.of(),
+                        Optional.empty(),
+                        List.of(() -> checks, () -> crashes),
+                        simulation -> simulation.redirectRequests((node, request) -> processes.containsKey(node)
+                                ? processes.get(node).simulatedElection().routeThroughTask(request)
+                                : request),
+                        calls)
+                .open(scenario);
     }
 }

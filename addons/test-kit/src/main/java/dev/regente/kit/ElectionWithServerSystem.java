@@ -201,6 +201,8 @@ record ElectionWithServerSystem(
         public List<Routed> route(NodeId node, String part, Notice notice, long localNanos) {
             if (!part.equals(SimulatedCluster.SERVER)) {
                 return fromElection.route(node, notice, localNanos);
+            } else if (notice instanceof SimulatedLeaderTask.Request request) {
+                return List.of(new Routed(ElectionProgram.PART, request.ask()));
             }
             return toElection.apply(notice).stream()
                     .map(request -> new Routed(ElectionProgram.PART, request.toAsk()))

@@ -50,8 +50,10 @@ final class FailedRunReporter {
                         formatMavenCommand(test, file) + " " + ShellCommandFormatter.quote("-Dregente.shrink=5m"));
         if (run.system() instanceof ElectionWithServerSystem system) {
             text.withDetailsInFile().withCulprits(system::findCulprits);
-        } else if (run.system() instanceof ApplicationSystem) {
-            text.withDetailsInFile().withCulprits((property, published) -> WriteNotice.findLastWrites(published));
+        } else if (run.system() instanceof ApplicationSystem<?> system) {
+            text.withDetailsInFile()
+                    .withCulprits((property, published) -> WriteNotice.findLastWrites(published))
+                    .withFinalState(() -> system.lastReport().get().takeSnapshot());
         }
         return text.saveRunsAndBuildMessage(place, file -> {
             List<String> all = new ArrayList<>(commands.apply(file));

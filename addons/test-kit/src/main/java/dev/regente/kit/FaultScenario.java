@@ -40,6 +40,10 @@ public final class FaultScenario {
         return scenario.seed();
     }
 
+    long faultsEndNanos() {
+        return plan.faultsEndNanos();
+    }
+
     /** Returns the nodes, with ids from 1. */
     public List<NodeId> nodes() {
         return scenario.cluster().ids();

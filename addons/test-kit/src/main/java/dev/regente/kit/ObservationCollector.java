@@ -71,7 +71,8 @@ final class ObservationCollector implements Checker {
     private static boolean isResult(Occurrence occurrence) {
         return !occurrence.notices().isEmpty()
                 && occurrence.part() != null
-                && !occurrence.part().equals(LeaderView.PART);
+                && !occurrence.part().equals(LeaderView.PART)
+                && !occurrence.notices().stream().allMatch(SimulatedLeaderTask.Request.class::isInstance);
     }
 
     private void updateLeader(Occurrence occurrence) {

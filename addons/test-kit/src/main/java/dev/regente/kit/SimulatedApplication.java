@@ -2,18 +2,19 @@ package dev.regente.kit;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Runs ordinary code that takes a {@link dev.regente.election.LeaderElection} on each node of a generated scenario, in
  * virtual time. The nodes share one resource, such as a list that stands for a database table, which no fault affects.
  * To test a protocol with messages of its own, use {@link SimulatedCluster}.
  *
- * <p>Threads are not simulated: each call of your code takes no virtual time, and must return without waiting. Your
- * code must not read a real clock or keep state between runs, because a failing run is repeated to shrink it. Not
- * thread-safe.
+ * <p>Your code takes virtual time only in {@link SimulatedNode#call} and {@link SimulatedNode#sleep}. It must not wait in
+ * any other way, start threads, read a real clock or keep state between runs, because runs are repeated. Not thread-safe.
  *
  * @param <R> the type of the shared resource
  */
@@ -21,7 +22,9 @@ public final class SimulatedApplication<R> {
     private final FaultScenario scenario;
     private final Supplier<? extends R> resource;
     private final Map<String, Predicate<? super R>> invariants = new LinkedHashMap<>();
+    private final Map<String, ToLongFunction<? super R>> progress = new LinkedHashMap<>();
     private Consumer<SimulatedNode<R>> start;
+    private boolean failsCalls;
 
     private SimulatedApplication(FaultScenario scenario, Supplier<? extends R> resource) {
         this.scenario = scenario;
@@ -55,24 +58,45 @@ public final class SimulatedApplication<R> {
     }
 
     /**
-     * Runs the scenario, and returns the situations that occurred in it; a write counts as an {@link
+     * Requires that the work goes on after the last fault: a measure of the resource, such as its number of rows, must
+     * grow between then and the end of the run. No write or call is slow in that time.
+     */
+    public SimulatedApplication<R> progress(String name, ToLongFunction<? super R> measure) {
+        if (progress.putIfAbsent(name, measure) != null) {
+            throw new IllegalArgumentException(
+                    "there is already a measure of progress " + name + "; choose another name");
+        }
+        return this;
+    }
+
+    /** Makes one {@link SimulatedNode#call} in ten fail, before or after its effect, for as long as there are faults. */
+    public SimulatedApplication<R> failingCalls() {
+        failsCalls = true;
+        return this;
+    }
+
+    /**
+     * Runs the scenario, and returns the situations that occurred in it; a write or call counts as an {@link
      * Observation#RESULT}. Warns on standard error if there is an invariant but no node wrote.
      *
      * @throws AssertionError if an invariant is broken, or your code throws anything but a {@link
-     *     dev.regente.election.NotLeaderException}; the message shows the smallest run that fails in the same way
-     * @throws IllegalStateException if your code waits, or uses its node from another thread
+     *     dev.regente.election.NotLeaderException} or the refusal or failure of a call;
+     *     the message shows the smallest run that fails in the same way
+     * @throws IllegalStateException if your code waits in real time, or uses its node from another thread
      */
     public Observations run() {
         if (start == null) {
             throw new IllegalStateException("there is no code to run: call onStart(node -> ...) before run()");
         }
-        Observations observations = SimulationThread.supervise(
-                thread -> scenario.check(calls -> new ApplicationSystem<>(resource, start, invariants, calls, thread)));
+        ApplicationChecks.Goals<R> goals =
+                new ApplicationChecks.Goals<>(invariants, progress, scenario.faultsEndNanos());
+        Observations observations = SimulationThread.supervise(thread -> scenario.check(calls ->
+                new ApplicationSystem<>(resource, start, goals, failsCalls, calls, thread, new AtomicReference<>())));
         if (!invariants.isEmpty() && observations.lacks(Observation.RESULT)) {
             System.err.println("WARNING: seed " + scenario.seed() + " did not test "
                     + String.join(", ", invariants.keySet())
                     + ", because no node wrote. If this warning appears for every seed, check that your code is called"
-                    + " (SimulatedNode.every or onCall) and uses SimulatedNode.write.");
+                    + " (SimulatedNode.every or onCall) and uses SimulatedNode.write or call.");
         }
         return observations;
     }

@@ -45,12 +45,16 @@ final class SimulatedElection implements LeaderElection {
     private final class Lease {
         private final Leadership leadership;
         private final Lead lead;
+        /** Differs from {@link #lead} once the task has started again, because a stop flag lasts. */
+        private Lead latestLead;
+
         private long untilNanos;
         private boolean isOver;
 
         Lease(long token, long untilNanos, long nowNanos) {
             this.leadership = new Leadership(Optional.of(self), token, true, false, toInstant(nowNanos));
             this.lead = Lead.lasting(token, () -> remaining(clock.getAsLong()));
+            this.latestLead = lead;
             this.untilNanos = untilNanos;
         }
 
@@ -67,6 +71,7 @@ final class SimulatedElection implements LeaderElection {
     private final List<BiConsumer<Lead, RevokeReason>> revoked = new ArrayList<>();
     private final List<Consumer<Leadership>> leaderChanged = new ArrayList<>();
     private final Deque<Runnable> queuedCallbacks = new ArrayDeque<>();
+    private List<Consumer<Lead>> taskStart = List.of();
     private Leadership known = NO_LEADER;
     private @Nullable Lease lease;
 
@@ -87,6 +92,27 @@ final class SimulatedElection implements LeaderElection {
         leaderChanged.add(callback);
     }
 
+    /** Sets what starts the leader's task, after the {@code onElected} callbacks. */
+    void setTaskStart(Consumer<Lead> start) {
+        taskStart = List.of(start);
+    }
+
+    /** Returns the current leadership, with a stop flag that is not set. */
+    Lead createTaskLead() {
+        if (lease.latestLead.isStopRequested()) {
+            lease.latestLead = Lead.lasting(lease.lead.token(), lease.lead::remaining);
+        }
+        return lease.latestLead;
+    }
+
+    /** Sends a request that would end the leadership to the leader's task first, if there is one. */
+    Routed routeThroughTask(Routed request) {
+        boolean givesUp = request.ask() instanceof ElectionAsk.HandOff || request.ask() instanceof ElectionAsk.StepDown;
+        return givesUp && !taskStart.isEmpty()
+                ? new Routed(SimulatedCluster.SERVER, new SimulatedLeaderTask.GiveUp(request.ask()))
+                : request;
+    }
+
     /** Applies a notice of the election's kernel, and returns the requests that follow from it. */
     List<Routed> onNotice(Notice notice, long nowNanos) {
         if (notice instanceof ElectionNotice.LeadUntil it) {
@@ -98,13 +124,27 @@ final class SimulatedElection implements LeaderElection {
         } else if (notice instanceof ElectionNotice.Elected it) {
             // An algorithm without leases publishes no end.
             Lead lead = findOrBeginLease(it.token(), nowNanos + NO_END_NANOS, nowNanos).lead;
-            return queue("onElected", elected, callback -> callback.accept(lead));
+            List<Routed> requests = queue("onElected", elected, callback -> callback.accept(lead));
+            requests.addAll(queue("whileLeader", taskStart, start -> start.accept(lead)));
+            return requests;
+        } else if (notice instanceof ElectionNotice.HandOffEnded && !taskStart.isEmpty()) {
+            return List.of(new Routed(SimulatedCluster.SERVER, new SimulatedLeaderTask.TransferEnded()));
+        } else if (notice instanceof ElectionNotice.HandOffWanted it) {
+            return List.of(routeThroughTask(new Routed(ElectionProgram.PART, new ElectionAsk.HandOff(it.target()))));
         } else if (notice instanceof ElectionNotice.Revoked it && lease != null) {
             Lease ended = lease;
             ended.isOver = true;
             lease = null;
             RevokeReason reason = RevokeReason.valueOf(it.reason().name());
-            return queue("onRevoked", revoked, callback -> callback.accept(ended.lead, reason));
+            List<Routed> requests = queue("onRevoked", revoked, callback -> callback.accept(ended.lead, reason));
+            if (!taskStart.isEmpty()) {
+                requests.add(
+                        0,
+                        new Routed(
+                                SimulatedCluster.SERVER,
+                                new SimulatedLeaderTask.Ended(reason != RevokeReason.RENEWED)));
+            }
+            return requests;
         } else if (notice instanceof ElectionNotice.LeaderChanged it) {
             Leadership now = new Leadership(
                     Optional.ofNullable(it.leader()),
@@ -155,7 +195,7 @@ final class SimulatedElection implements LeaderElection {
 
     @Override
     public Optional<Lead> lead() {
-        return findValidLease().map(current -> current.lead);
+        return findValidLease().map(current -> current.latestLead);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.regente.kit;
 
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
+import dev.regente.election.LeaderTask;
 import dev.regente.election.Leadership;
 import dev.regente.election.RevokeReason;
 import dev.regente.election.fencing.FencingGuard;
@@ -9,6 +10,8 @@ import dev.regente.election.kernel.NodeId;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One process of a {@link SimulatedApplication}, from its start to its crash. Use it only in code that the simulation
@@ -39,7 +42,7 @@ public sealed interface SimulatedNode<R> permits ApplicationKernel {
 
     /**
      * Runs a task at a fixed rate, for the first time after one period. Runs are left out while the node is paused, and
-     * while a write of the task's previous run is under way.
+     * while the task's previous run, or a write of it, is under way.
      *
      * @param period one millisecond or more
      */
@@ -59,9 +62,39 @@ public sealed interface SimulatedNode<R> permits ApplicationKernel {
      */
     void write(Object value, Consumer<? super R> change);
 
+    /**
+     * Calls the shared resource as one would a database, and waits in virtual time for the answer. The request and the
+     * answer each take about as long as a {@link #write}, and any fault can fall in between. As with JDBC, an interrupt does
+     * not end the wait. The call does not wait for earlier writes, and cannot be made in {@code onStart} itself.
+     *
+     * @param value names the call in a counterexample, by its {@code toString()}
+     * @param operation reads or changes the resource in one atomic step. The call throws what it throws
+     * @throws CallFailedException now and then, with {@link SimulatedApplication#failingCalls}
+     */
+    <T extends @Nullable Object> T call(Object value, Function<? super R, ? extends T> operation);
+
+    /**
+     * Waits in virtual time, in place of {@link Thread#sleep}.
+     *
+     * @throws InterruptedException if the thread is interrupted, as that of a {@link #whileLeader} task is at its stop
+     */
+    void sleep(Duration time) throws InterruptedException;
+
+    /**
+     * Sets the leader's work, which is started, stopped and awaited as by {@link
+     * dev.regente.election.ElectionBuilder#whileLeader(LeaderTask)}. If a refused or failed call ends the task, the node
+     * steps down for a second. A task that never obeys a request to stop fails the property. Call this once, in {@code onStart}.
+     */
+    default void whileLeader(LeaderTask task) {
+        whileLeader(task, Duration.ofSeconds(30));
+    }
+
+    /** Sets the leader's work, and how long a transfer or step-down waits for it. */
+    void whileLeader(LeaderTask task, Duration limit);
+
     /** Returns the shared resource, for reading. It does not show the writes that are still under way. */
     R resource();
 
-    /** Returns the guard of the shared resource, which is the same for all nodes. Use it inside a {@link #write}. */
+    /** Returns the guard of the shared resource, which is the same for all nodes. Use it inside a {@link #write} or {@link #call}. */
     FencingGuard guard();
 }

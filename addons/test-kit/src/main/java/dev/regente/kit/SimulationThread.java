@@ -1,5 +1,7 @@
 package dev.regente.kit;
 
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -9,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the user's code on the simulation's thread, and refuses calls that wait. Nothing else happens in a simulation
+ * Keeps the user's code on the simulation's thread or its {@link TaskThreads}, and refuses real waits. Nothing else happens in a simulation
  * while that code runs, so a wait would either never end or pass no virtual time. Waits are found by sampling the stack.
  */
 final class SimulationThread {
@@ -23,24 +25,57 @@ final class SimulationThread {
     @SuppressWarnings("serial")
     static final class Refusal extends Error {
         Refusal(String what) {
-            super(what + ". Threads are not simulated: return instead of waiting, and go on in a callback such as"
-                    + " SimulatedNode.onElected, or in a task of SimulatedNode.every");
+            super(what
+                    + ". Threads are not simulated: wait with SimulatedNode.call or sleep, in a callback or in a task of"
+                    + " SimulatedNode.every or whileLeader");
         }
     }
 
-    private @Nullable Thread caller;
-    private @Nullable Refusal refusal;
+    /**
+     * What a simulation provides only to code that uses it, because threads are slow and consent changes the events of
+     * recorded runs. Neither can be added to a run that has begun, so the first use makes the try begin again.
+     */
+    enum Feature {
+        /** The user's code runs on {@link TaskThreads}. */
+        WAITS,
+        /** The election asks before a transfer. */
+        CONSENT
+    }
 
-    private SimulationThread() {}
+    /** Ends a simulation that lacks a {@link Feature}. */
+    @SuppressWarnings("serial")
+    private static final class Restart extends Error {}
+
+    private final Set<Feature> features;
+    private final TaskThreads tasks = new TaskThreads(this);
+    private @Nullable Thread caller;
+    private @Nullable Error refusal;
+
+    private SimulationThread(Set<Feature> features) {
+        this.features = features;
+    }
 
     /** Runs simulations, and throws an {@code IllegalStateException} if a call of the user's code was refused. */
     static <T> T supervise(Function<SimulationThread, T> simulations) {
-        SimulationThread thread = new SimulationThread();
+        Set<Feature> features = EnumSet.noneOf(Feature.class);
+        while (true) {
+            try {
+                return supervise(new SimulationThread(features), simulations);
+            } catch (Restart e) {
+                // The missing feature has been added.
+            }
+        }
+    }
+
+    private static <T> T supervise(SimulationThread thread, Function<SimulationThread, T> simulations) {
         ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
         try {
             var unused = sampler.scheduleWithFixedDelay(
                     thread::interruptIfWaiting, SAMPLE_MILLIS, SAMPLE_MILLIS, TimeUnit.MILLISECONDS);
-            T result = simulations.apply(thread);
+            T result;
+            try (thread.tasks) {
+                result = simulations.apply(thread);
+            }
             thread.throwIfRefused();
             return result;
         } catch (Refusal e) {
@@ -48,6 +83,30 @@ final class SimulationThread {
         } finally {
             sampler.shutdownNow();
         }
+    }
+
+    TaskThreads tasks() {
+        return tasks;
+    }
+
+    boolean has(Feature feature) {
+        return features.contains(feature);
+    }
+
+    void require(Feature... needed) {
+        requireCurrent();
+        synchronized (this) {
+            if (Collections.addAll(features, needed) && refusal == null) {
+                refusal = new Restart();
+            }
+        }
+        throwIfRefused();
+    }
+
+    /** Returns the error to throw. It ends the simulation even if the user's code catches it. */
+    synchronized Error refuse(String what) {
+        refusal = refusal == null ? new Refusal(what) : refusal;
+        return refusal;
     }
 
     /** Runs the user's code on the current thread. */
@@ -61,16 +120,24 @@ final class SimulationThread {
         }
     }
 
+    /** Keeps code that is being unwound from using the resource. */
+    void throwIfEnded() {
+        TaskThreads.throwIfCrashed();
+        throwIfRefused();
+    }
+
     /** Refuses a call that does not come from code that the simulation is running. */
-    synchronized void requireCurrent() {
-        if (!Thread.currentThread().equals(caller)) {
-            refusal = new Refusal("a simulated node was used outside a call from the simulation, on the thread "
-                    + Thread.currentThread().getName());
-            throw refusal;
+    void requireCurrent() {
+        TaskThreads.throwIfCrashed();
+        synchronized (this) {
+            if (!Thread.currentThread().equals(caller)) {
+                throw refuse("a simulated node was used outside a call from the simulation, on the thread "
+                        + Thread.currentThread().getName());
+            }
         }
     }
 
-    private synchronized void setCaller(@Nullable Thread thread) {
+    synchronized void setCaller(@Nullable Thread thread) {
         if (thread == null && refusal != null) {
             Thread.interrupted(); // the interruption must not reach the test
         }
@@ -88,7 +155,7 @@ final class SimulationThread {
         if (thread != null
                 && (thread.getState() == Thread.State.WAITING || thread.getState() == Thread.State.TIMED_WAITING)) {
             describeWait(thread.getStackTrace()).ifPresent(what -> {
-                refusal = refusal == null ? new Refusal(what) : refusal;
+                var unused = refuse(what);
                 thread.interrupt();
             });
         }

@@ -12,6 +12,7 @@ import dev.regente.kit.SimulatedApplication;
 import dev.regente.kit.manual.WorkerProperties.WorkerTest.Worker;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -91,6 +92,24 @@ class WorkerProperties {
                 })
                 .invariant(
                         "in-order", rows -> rows.equals(rows.stream().sorted().toList()))
+                .run()
+                .cover(Observation.RESULT_AFTER_FAILOVER, 40);
+    }
+
+    @Property(tries = 20, seed = "1")
+    void invoicesAreNumberedOnce(@ForAll("scenarios") FaultScenario scenario) {
+        SimulatedApplication.of(scenario, ArrayList<Integer>::new)
+                .failingCalls()
+                .onStart(node -> node.whileLeader(lead -> {
+                    int last = node.call("seal and count", rows -> node.guard().call(lead.token(), rows::size));
+                    while (!lead.isStopRequested()) {
+                        int number = ++last;
+                        node.call(number, rows -> node.guard().call(lead.token(), () -> rows.add(number)));
+                        node.sleep(Duration.ofMillis(200));
+                    }
+                }))
+                .invariant("unique", rows -> Set.copyOf(rows).size() == rows.size())
+                .progress("goes-on", ArrayList::size)
                 .run()
                 .cover(Observation.RESULT_AFTER_FAILOVER, 40);
     }

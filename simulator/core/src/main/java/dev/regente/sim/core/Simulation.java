@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 public final class Simulation implements World {
     final SimulationEngine engine;
     private final WaitingEvents waiting;
+    private BiFunction<NodeId, Program.Routed, Program.Routed> redirection = (node, request) -> request;
 
     /** Creates a run at time zero, and schedules the start of all nodes that are not listed as down. */
     public Simulation(Conditions conditions, Program program, Choices choices) {
@@ -36,6 +37,12 @@ public final class Simulation implements World {
     }
 
     // ---- settings
+
+    /** Sets a function that may send each request of {@link #ask} to another kernel of its node. */
+    public Simulation redirectRequests(BiFunction<NodeId, Program.Routed, Program.Routed> function) {
+        redirection = function;
+        return this;
+    }
 
     /** Adds a checker. Checkers are called in the order in which they were added. */
     public Simulation watch(Checker checker) {
@@ -294,7 +301,7 @@ public final class Simulation implements World {
     public boolean ask(NodeId id, String part, Ask ask) {
         SimNode node = engine.nodes.getOrThrow(id);
         if (node.up) {
-            node.deliverRequest(new Program.Routed(part, ask));
+            node.deliverRequest(redirection.apply(id, new Program.Routed(part, ask)));
         }
         return node.up;
     }

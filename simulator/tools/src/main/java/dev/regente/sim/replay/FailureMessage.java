@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Builds the failure message of a simulation test, and saves the failing run as a file. It also shrinks the run, which
@@ -47,6 +48,7 @@ public final class FailureMessage {
     private final Path path;
     private Optional<PageWriter> page = Optional.empty();
     private boolean detailsInFile;
+    private Supplier<List<String>> finalState = List::of;
     private Function<Path, String> shrinkCommand = file -> ShellCommandFormatter.formatRegenteCommand(
             "", KernelProgramRegistry.appendKernelOptions("sim", "shrink", file.toString()));
     private BiFunction<String, List<Notice>, List<Notice>> culprits = (property, notices) -> List.of();
@@ -92,6 +94,12 @@ public final class FailureMessage {
      */
     public FailureMessage withCulprits(BiFunction<String, List<Notice>, List<Notice>> finder) {
         culprits = finder;
+        return this;
+    }
+
+    /** Adds lines below the outline. They are requested directly after the run that the outline shows. */
+    public FailureMessage withFinalState(Supplier<List<String>> lines) {
+        finalState = lines;
         return this;
     }
 
@@ -221,6 +229,7 @@ public final class FailureMessage {
                         ? List.of()
                         : culprits.apply(again.violations().get(0).property(), outline.notices())));
         lines.add("      Broken: " + again.firstFailure());
+        lines.addAll(finalState.get());
         if (page.isPresent() && again.events() <= MAX_PAGE_EVENTS) {
             page.get().write(shown, file, resolveWithSuffix(".html"));
             lines.add("view it: " + resolveWithSuffix(".html").toUri());

@@ -1,0 +1,81 @@
+package dev.regente.kit;
+
+import dev.regente.election.kernel.Host;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the {@linkplain TaskThreads tasks} of one simulated process, and lets them wait on its timers. */
+final class ProcessTasks {
+    private final SimulationThread simulation;
+    private final Supplier<Host<Void>> host;
+    private final Map<String, Runnable> timers = new HashMap<>();
+    private final Map<TaskThreads.Task, String> sleepTimers = new HashMap<>();
+
+    ProcessTasks(SimulationThread simulation, Supplier<Host<Void>> host) {
+        this.simulation = simulation;
+        this.host = host;
+    }
+
+    /** Runs code until it waits or ends. Returns its task, or null if this simulation needs no threads. */
+    TaskThreads.@Nullable Task start(Runnable code) {
+        if (!simulation.has(SimulationThread.Feature.WAITS)) {
+            code.run();
+            return null;
+        }
+        TaskThreads.Task task = simulation.tasks().create(this);
+        task.start(code);
+        return task;
+    }
+
+    /** Returns the calling task, and refuses code that cannot wait. */
+    TaskThreads.Task requireTask() {
+        simulation.require(SimulationThread.Feature.WAITS);
+        TaskThreads.Task task = TaskThreads.current();
+        if (task == null) {
+            throw simulation.refuse("call and sleep cannot be used in onStart itself, or inside another call or write");
+        }
+        return task;
+    }
+
+    /** Runs an action later, on the simulation's thread. Returns the name of its timer. */
+    String schedule(String purpose, long delayNanos, Runnable action) {
+        String timer = purpose;
+        for (int number = 2; timers.containsKey(timer); number++) {
+            timer = purpose + "-" + number;
+        }
+        host.get().startTimer(timer, delayNanos, delayNanos);
+        timers.put(timer, action);
+        return timer;
+    }
+
+    void onTimer(String timer) {
+        timers.remove(timer).run();
+    }
+
+    void sleep(long nanos) throws InterruptedException {
+        TaskThreads.Task task = requireTask();
+        if (!Thread.currentThread().isInterrupted()) {
+            sleepTimers.put(task, schedule("sleep", nanos, task::resume));
+            task.suspend();
+            sleepTimers.remove(task);
+        }
+        if (Thread.interrupted()) {
+            throw new InterruptedException("sleep interrupted");
+        }
+    }
+
+    /** Interrupts a task. That ends a sleep, but not a call. */
+    void interrupt(TaskThreads.Task task) {
+        task.interrupt();
+        String timer = sleepTimers.get(task);
+        if (timer != null) {
+            host.get().startTimer(timer, 0, 0);
+        }
+    }
+
+    void crash() {
+        simulation.tasks().unwind(this::equals);
+    }
+}
