@@ -140,7 +140,7 @@ class FakeElectionTest {
     void gracefulStopFailsForATaskThatWaitsForTheEndOfItsLeadership() throws Exception {
         FakeElection election = FakeElection.leading().whileLeader(lead -> {
             while (lead.isValid()) {
-                Thread.yield();
+                Thread.onSpinWait();
             }
         });
         assertThatThrownBy(() -> election.stopGracefully(RevokeReason.CLOSED, Duration.ofMillis(50)))
@@ -153,7 +153,7 @@ class FakeElectionTest {
         IOException failure = new IOException("the last flush has failed");
         FakeElection election = FakeElection.leading().whileLeader(lead -> {
             while (!lead.isStopRequested()) {
-                Thread.yield();
+                Thread.onSpinWait();
             }
             throw failure;
         });

@@ -19,7 +19,7 @@ import org.springframework.util.ReflectionUtils;
  * The adapter through which a listener container calls the application's method. Spring has no public means to change
  * it, so its fields are used by reflection.
  */
-record ListenerMethod(String id, @Nullable Object adapter) {
+record ListenerMethod(String id, Object container, @Nullable Object adapter) {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
     /** Kafka's wrappers, which let exceptions pass. */
     private static final Set<String> WRAPPERS = Set.of(
@@ -33,7 +33,7 @@ record ListenerMethod(String id, @Nullable Object adapter) {
         while (listener != null && WRAPPERS.contains(listener.getClass().getSimpleName())) {
             listener = invokeIfPresent(listener, "getDelegate");
         }
-        return new ListenerMethod(id, listener);
+        return new ListenerMethod(id, container, listener);
     }
 
     /** Returns the annotated method; null if the listener has none or several. Call it before {@link #interceptRefusals}. */
@@ -50,15 +50,21 @@ record ListenerMethod(String id, @Nullable Object adapter) {
 
     /** Lets a refusal bypass the annotation's {@code errorHandler}, and logs one that the method catches itself. */
     void interceptRefusals() {
-        intercept(handlerField(), this::logCaughtRefusal);
-        intercept("errorHandler", handling -> {
-            for (Object argument : handling.getArguments()) {
-                if (isFencingRefusal(argument)) {
-                    throw (Throwable) argument;
+        if (invokeIfPresent(container, "getSessionAcknowledgeMode") != null) {
+            // JMS has no such error handler, and its handler method has final methods, which a proxy cannot pass on.
+            intercept(container, "messageListener", false, this::logCaughtRefusal);
+        } else if (adapter != null
+                && adapter.getClass().getName().matches("org\\.springframework\\.(kafka|amqp|rabbit)\\..*")) {
+            intercept(adapter, handlerField(), true, this::logCaughtRefusal);
+            intercept(adapter, "errorHandler", false, handling -> {
+                for (Object argument : handling.getArguments()) {
+                    if (isFencingRefusal(argument)) {
+                        throw (Throwable) argument;
+                    }
                 }
-            }
-            return handling.proceed();
-        });
+                return handling.proceed();
+            });
+        }
     }
 
     private @Nullable Object logCaughtRefusal(MethodInvocation call) throws Throwable {
@@ -80,16 +86,17 @@ record ListenerMethod(String id, @Nullable Object adapter) {
         }
     }
 
-    private void intercept(String name, MethodInterceptor interceptor) {
-        Object target = readField(adapter, name);
+    private static void intercept(
+            @Nullable Object owner, String name, boolean needsSubclass, MethodInterceptor interceptor) {
+        Object target = readField(owner, name);
         if (target != null) {
-            Field field = ReflectionUtils.findField(adapter.getClass(), name);
             ProxyFactory proxy = new ProxyFactory(target);
-            proxy.setProxyTargetClass(!field.getType().isInterface());
+            proxy.setProxyTargetClass(needsSubclass);
             proxy.addAdvice(interceptor);
+            Field field = ReflectionUtils.findField(owner.getClass(), name);
             ReflectionUtils.makeAccessible(field);
             ReflectionUtils.setField(
-                    field, adapter, proxy.getProxy(target.getClass().getClassLoader()));
+                    field, owner, proxy.getProxy(target.getClass().getClassLoader()));
         }
     }
 
