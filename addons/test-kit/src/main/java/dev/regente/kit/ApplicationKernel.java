@@ -216,8 +216,7 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
         return MS * (1 + host.choose("write-millis", mostMillis));
     }
 
-    @Override
-    public <T extends @Nullable Object> T call(Object value, Function<? super R, ? extends T> operation) {
+    <T extends @Nullable Object> T callResource(Object value, Function<? super R, ? extends T> operation) {
         TaskThreads.Task caller = waits.requireTask();
         WriteNotice begun =
                 new WriteNotice(WriteNotice.Stage.CALL_BEGUN, id.number(), host.now(), String.valueOf(value));
@@ -274,8 +273,7 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
         }
     }
 
-    @Override
-    public void sleep(Duration time) throws InterruptedException {
+    void sleepInVirtualTime(Duration time) throws InterruptedException {
         waits.sleep(toNanos(time));
     }
 
@@ -286,8 +284,7 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
         return (time.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : time).toNanos();
     }
 
-    @Override
-    public void whileLeader(LeaderTask task, Duration limit) {
+    void setLeaderTask(LeaderTask task, Duration limit) {
         if (hasStarted || leaderTask != null) {
             throw new IllegalStateException("an election has one whileLeader task: call whileLeader once, in onStart");
         }

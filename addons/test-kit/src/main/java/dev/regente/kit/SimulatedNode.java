@@ -71,14 +71,18 @@ public sealed interface SimulatedNode<R> permits ApplicationKernel {
      * @param operation reads or changes the resource in one atomic step. The call throws what it throws
      * @throws CallFailedException now and then, with {@link SimulatedApplication#failingCalls}
      */
-    <T extends @Nullable Object> T call(Object value, Function<? super R, ? extends T> operation);
+    default <T extends @Nullable Object> T call(Object value, Function<? super R, ? extends T> operation) {
+        return process().callResource(value, operation);
+    }
 
     /**
      * Waits in virtual time, in place of {@link Thread#sleep}.
      *
      * @throws InterruptedException if the thread is interrupted, as that of a {@link #whileLeader} task is at its stop
      */
-    void sleep(Duration time) throws InterruptedException;
+    default void sleep(Duration time) throws InterruptedException {
+        process().sleepInVirtualTime(time);
+    }
 
     /**
      * Sets the leader's work, which is started, stopped and awaited as by {@link
@@ -90,11 +94,18 @@ public sealed interface SimulatedNode<R> permits ApplicationKernel {
     }
 
     /** Sets the leader's work, and how long a transfer or step-down waits for it. */
-    void whileLeader(LeaderTask task, Duration limit);
+    default void whileLeader(LeaderTask task, Duration limit) {
+        process().setLeaderTask(task, limit);
+    }
 
     /** Returns the shared resource, for reading. It does not show the writes that are still under way. */
     R resource();
 
     /** Returns the guard of the shared resource, which is the same for all nodes. Use it inside a {@link #write} or {@link #call}. */
     FencingGuard guard();
+
+    /** A released interface grows only by default methods, which reach its only implementation here. */
+    private ApplicationKernel<R> process() {
+        return (ApplicationKernel<R>) this;
+    }
 }
