@@ -3,7 +3,7 @@ package dev.regente.election.spring.internal.jobs;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.spring.LeaderOnly;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -16,9 +16,10 @@ import java.util.stream.Stream;
 final class LongRunWatch {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
 
-    /** When each run in progress began. Its future times out at the limit. */
-    private final Map<CompletableFuture<Void>, Long> beganNanos = new ConcurrentHashMap<>();
+    /** A run in progress, whose future times out at the limit. */
+    private record Run(CompletableFuture<Void> end, long beganNanos) {}
 
+    private final Set<Run> runs = ConcurrentHashMap.newKeySet();
     private volatile Duration limit = Duration.ofSeconds(30);
 
     void setLimit(Duration time) {
@@ -29,7 +30,8 @@ final class LongRunWatch {
     Runnable begin(String name) {
         Thread thread = Thread.currentThread();
         CompletableFuture<Void> end = new CompletableFuture<>();
-        beganNanos.put(end, System.nanoTime());
+        Run run = new Run(end, System.nanoTime());
+        runs.add(run);
         var unused = end.orTimeout(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS)
                 .exceptionally(timeout -> {
                     Throwable stack = new Throwable("the stack of " + thread.getName());
@@ -43,15 +45,15 @@ final class LongRunWatch {
                     return null;
                 });
         return () -> {
-            beganNanos.remove(end);
+            runs.remove(run);
             end.complete(null);
         };
     }
 
     Stream<String> describeLongRuns(String name) {
-        return beganNanos.entrySet().stream()
-                .filter(run -> run.getKey().isCompletedExceptionally())
+        return runs.stream()
+                .filter(run -> run.end().isCompletedExceptionally())
                 .map(run -> name + " has been running for "
-                        + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - run.getValue()) + " s");
+                        + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - run.beganNanos()) + " s");
     }
 }
