@@ -7,6 +7,7 @@ import dev.regente.bench.tool.ProcessUsage;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -266,6 +267,12 @@ final class NodeCluster implements AutoCloseable {
     @Override
     public void close() {
         processes.close();
-        processes.deleteFiles();
+        try {
+            processes.deleteFiles();
+        } catch (UncheckedIOException e) {
+            // The measurement is complete, and must not be lost over a file that Windows still holds.
+            System.err.println("regente bench: " + e.getMessage() + " ("
+                    + e.getCause().getClass().getSimpleName() + "); delete it yourself");
+        }
     }
 }
