@@ -791,6 +791,8 @@
       <properties>
         <regente.tests.without>nothing</regente.tests.without>
         <regente.totals.only>false</regente.totals.only>
+        <!-- with -am, most modules lack the named test -->
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <regente.engine.phase>process-classes</regente.engine.phase>
         <regente.archives.phase>package</regente.archives.phase>

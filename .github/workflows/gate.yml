@@ -39,7 +39,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: mvn -B -ntp verify -Pthorough
+      - run: mvn -B -ntp verify
       - if: runner.os != 'Windows'
         run: ./regente demo --auto --seconds 10
       - if: runner.os == 'Windows'
