@@ -9,6 +9,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The source tree that the tests run in. */
@@ -18,7 +19,16 @@ final class Checkout {
     /** Programs with other libraries, which are built apart from the modules and follow rules of their own. */
     private static final Path OTHER_LIBRARIES = ROOT.resolve(Path.of("benchmarks", "other-libraries"));
 
+    /** What the root holds of the project. A student's lab or notes may lie beside it, and a source zip has no Git to ask. */
+    private static final Pattern OWN = Pattern.compile(
+            "|\\.(ci|github|mvn)|(CHANGELOG|CONTRIBUTING|README|README\\.pt-BR|SECURITY)\\.md|pom\\.xml"
+                    + "|addons|benchmarks|cli|docs|election-lib|examples|release|sales-(client|file|server)|simulator|testing");
+
     private Checkout() {}
+
+    static boolean isOwn(Path path) {
+        return OWN.matcher(ROOT.relativize(path).getName(0).toString()).matches();
+    }
 
     private static Path root() {
         for (Path dir = Path.of("").toAbsolutePath(); dir != null; dir = dir.getParent()) {
@@ -35,16 +45,17 @@ final class Checkout {
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                return ROOT.relativize(directory)
-                                .toString()
-                                .matches(".*\\b(target|resources|linters|node_modules)|\\.git")
+                return !isOwn(directory)
+                                || ROOT.relativize(directory)
+                                        .toString()
+                                        .matches(".*\\b(target|resources|linters|node_modules)")
                         ? FileVisitResult.SKIP_SUBTREE
                         : FileVisitResult.CONTINUE;
             }
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (file.toString().endsWith(ending)) {
+                if (isOwn(file) && file.toString().endsWith(ending)) {
                     found.add(file);
                 }
                 return FileVisitResult.CONTINUE;
@@ -57,7 +68,9 @@ final class Checkout {
     static List<Path> compiled(String name) {
         try (Stream<Path> dirs = Files.find(
                 ROOT, 4, (path, attributes) -> attributes.isDirectory() && path.endsWith(Path.of("target", name)))) {
-            return dirs.filter(dir -> !dir.startsWith(OTHER_LIBRARIES)).sorted().toList();
+            return dirs.filter(dir -> isOwn(dir) && !dir.startsWith(OTHER_LIBRARIES))
+                    .sorted()
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,9 +29,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The launch scripts in a checkout without code: the command that they would run, and their error messages. */
 @Tag("locale")
 class LauncherTest {
-    /** Without a locale, Java cannot name a file with an accent. */
+    /** Without a locale, Java cannot name a file with an accent. Java on macOS decomposes most letters, but not this one. */
     private static final String ACCENT =
-            Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder().canEncode('é') ? "é" : "e";
+            Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder().canEncode('ø') ? "ø" : "o";
 
     @TempDir
     Path dir;
@@ -193,6 +194,47 @@ class LauncherTest {
         Files.setLastModifiedTime(
                 copy.resolve("pom.xml"), FileTime.from(Instant.now().plusSeconds(60)));
         assertThat(run(copy, environment, "./regente", "sim").out()).contains("[ERROR] asked for", "the build failed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ring/pom.xml, false",
+        "ring/src/main/java/Ring.java, false",
+        "labs/ring/src/main/java/Ring.java, false",
+        "cli/src/main/java/.DS_Store, false",
+        "cli/src/main/java/Main.java, true",
+        "addons/picocli/pom.xml, true"
+    })
+    @DisabledOnOs(OS.WINDOWS)
+    void onlyTheProjectsOwnFilesCauseABuild(String name, boolean builds) throws Exception {
+        Path maven = Files.writeString(dir.resolve("mvn"), "#!/bin/sh\nexit 1\n");
+        Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.copy(Checkout.ROOT.resolve("pom.xml"), home.resolve("pom.xml"));
+        Files.createFile(home.resolve("cli/target/built"));
+        Files.createDirectories(home.resolve(name).getParent());
+        Files.setLastModifiedTime(
+                Files.createFile(home.resolve(name)),
+                FileTime.from(Instant.now().plusSeconds(60)));
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                fakeJdk("21").toString(),
+                "REGENTE_NO_BUILD",
+                "",
+                "REGENTE_WAIT",
+                "1",
+                "PATH",
+                dir + ":" + System.getenv("PATH"));
+        assertThat(run(home, environment, "./regente", "sim").out())
+                .contains(builds ? "the build failed" : "dev.regente.cli.Main");
+    }
+
+    @Test
+    void testsKnowEachModuleAsTheProjectsOwn() throws IOException {
+        assertThat(Pattern.compile("<module>(.*)</module>")
+                        .matcher(Files.readString(Checkout.ROOT.resolve("pom.xml")))
+                        .results())
+                .isNotEmpty()
+                .allMatch(module -> Checkout.isOwn(Checkout.ROOT.resolve(module.group(1))));
     }
 
     @Test

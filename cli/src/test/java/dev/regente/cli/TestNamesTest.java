@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The builds select test classes by their names, so a class with another name would run in none. */
@@ -19,11 +18,9 @@ class TestNamesTest {
 
     @Test
     void eachClassWithTestsRunsInSomeBuild() throws IOException {
-        List<Path> sources;
-        try (Stream<Path> files = Files.walk(Checkout.ROOT)) {
-            sources = files.filter(file -> file.toString().replace('\\', '/').matches(".*/src/test/java/.*\\.java"))
-                    .toList();
-        }
+        List<Path> sources = Checkout.files(".java").stream()
+                .filter(file -> file.toString().replace('\\', '/').contains("/src/test/java/"))
+                .toList();
         List<String> withTests = new ArrayList<>();
         for (Path source : sources) {
             String text = Files.readString(source);

@@ -38,7 +38,9 @@ class TraceTest {
     Stream<DynamicTest> mutantTraceHasNoViolationWithAllRules() throws IOException {
         List<Path> files;
         try (Stream<Path> found = Files.list(TRACES.resolve("mutants"))) {
-            files = found.sorted().toList();
+            files = found.filter(file -> file.toString().endsWith(".txt"))
+                    .sorted()
+                    .toList();
         }
         assertThat(files).isNotEmpty();
         return files.stream()

@@ -23,7 +23,7 @@ class PackageOrderTest {
     void packagesUseOnlyLaterPackages() throws IOException {
         List<Path> sources;
         try (Stream<Path> all = Files.walk(Path.of("src/main/java/dev"))) {
-            sources = all.filter(Files::isRegularFile).toList();
+            sources = all.filter(file -> file.toString().endsWith(".java")).toList();
         }
         assertThat(sources).isNotEmpty();
         for (Path source : sources) {

@@ -88,7 +88,8 @@ class OpenApiIT {
         Set<String> registered = new TreeSet<>();
         Path sources = Path.of("src/main/java/dev/regente/sales/http");
         try (Stream<Path> files = Files.walk(sources)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".java")).toList()) {
                 registration
                         .matcher(Files.readString(file))
                         .results()

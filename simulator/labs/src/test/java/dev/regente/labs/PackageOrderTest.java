@@ -54,7 +54,9 @@ class PackageOrderTest {
 
     private static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.toList();
+            return entries.filter(
+                            file -> Files.isDirectory(file) || file.toString().endsWith(".java"))
+                    .toList();
         }
     }
 }

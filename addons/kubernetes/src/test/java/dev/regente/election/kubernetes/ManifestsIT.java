@@ -37,7 +37,7 @@ class ManifestsIT {
     private static List<String> manifests() throws IOException {
         List<String> all = new ArrayList<>();
         try (Stream<Path> docs = Files.walk(TestCluster.HOME.resolve("docs"));
-                Stream<Path> top = Files.list(TestCluster.HOME)) {
+                Stream<Path> top = Stream.of("README.md", "README.pt-BR.md").map(TestCluster.HOME::resolve)) {
             for (Path file : Stream.concat(docs, top).toList()) {
                 if (file.toString().endsWith(".md")) {
                     IN_PAGE.matcher(Files.readString(file)).results().forEach(block -> all.add(block.group(1)));

@@ -58,7 +58,9 @@ class PackageDependenciesTest {
 
     private static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
+            return files.filter(
+                            file -> Files.isDirectory(file) || file.toString().endsWith(".java"))
+                    .toList();
         }
     }
 }

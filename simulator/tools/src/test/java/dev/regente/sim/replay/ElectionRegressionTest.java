@@ -18,7 +18,9 @@ class ElectionRegressionTest {
     Stream<DynamicTest> fixedDefectsStayFixed() throws IOException {
         List<Path> files;
         try (Stream<Path> found = Files.list(Path.of("src/test/resources/regressions"))) {
-            files = found.sorted().toList();
+            files = found.filter(file -> file.toString().endsWith(".yaml"))
+                    .sorted()
+                    .toList();
         }
         assertThat(files).isNotEmpty();
         return files.stream()
