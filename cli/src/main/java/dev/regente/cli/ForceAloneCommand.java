@@ -27,6 +27,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -160,7 +161,8 @@ final class ForceAloneCommand implements Callable<Integer> {
                                         + " Choose a voter, or name this node and its address with --peers"));
         if (self.role() == Roster.Role.WITNESS) {
             throw new RefusedException(
-                    "node " + node.id().number() + " is a witness, which cannot lead: choose another voter");
+                    "node " + node.id().number()
+                            + " is a witness, which cannot lead: choose another voter. If none is left, name this node as a voter with --peers");
         }
         return new Member(self.id(), Roster.Role.VOTER, self.priority(), self.address(), 0);
     }
@@ -168,7 +170,10 @@ final class ForceAloneCommand implements Callable<Integer> {
     /** Asks this node's own address too, because the directory may be a copy. */
     private void refuseIfClusterRuns(StoppedNode node, Voters voters) throws RefusedException, InterruptedException {
         Set<NodeId> running = new TreeSet<>();
-        for (Member voter : voters.members()) {
+        // A mistake in --peers must not hide a cluster at the stored addresses.
+        Set<Member> asked = new LinkedHashSet<>(new Voters(node.listMembers()).members());
+        asked.addAll(voters.members());
+        for (Member voter : asked) {
             Optional<NodeReport> report = ask(node, voter).filter(NodeReport::isRunning);
             if (report.isPresent() && report.get().leader() != null) {
                 throw new RefusedException(describe(voter) + " reports that node "
@@ -203,7 +208,7 @@ final class ForceAloneCommand implements Callable<Integer> {
             problem = e.getMessage();
         }
         throw new RefusedException("cannot tell whether " + describe(voter) + " has a leader (" + problem
-                + "). Give the node's --key or --tls options, or stop what listens there");
+                + "). Stop what listens there or, if it refuses this command, give the node's --key or --tls options");
     }
 
     private Optional<CredentialSource> findCredentials() {
@@ -228,7 +233,8 @@ final class ForceAloneCommand implements Callable<Integer> {
             return found + "It knows no other voter. If another cluster has gone on without it, this node lacks that"
                     + " cluster's data, and leads beside it.";
         }
-        return found + "This drops " + LogPhrases.formatNodes(dropped) + ", of which none reports a leader.\n"
+        return found + "This drops " + LogPhrases.formatNodes(dropped)
+                + ", and any observers. Each of those voters is unreachable from here, or knows no leader.\n"
                 + "- Whatever they have acknowledged without this node, such as sales, is lost to the cluster. So choose"
                 + " the node that led last, and keep the others' data directories.\n"
                 + "- If they are only cut off, or start again, they can elect a second leader until they reach this node.";

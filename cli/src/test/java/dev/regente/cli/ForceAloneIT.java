@@ -155,6 +155,8 @@ class ForceAloneIT {
                 .containsAnyOf("a cluster still works", "a majority of the voters runs");
         assertThat(force(1, "--yes")).contains("cannot tell whether node 2 at");
         assertThat(force(1, "--yes", "--key", key + ".missing")).contains("cluster.key.missing");
+        assertThat(force(1, "--yes", "--key", key, "--peers", LoopbackPorts.peers(3)))
+                .containsAnyOf("a cluster still works", "a majority of the voters runs");
         assertThat(force(1, "--yes", "--id", "2")).contains("belongs to node 1");
         awaitReady(start(1, 3));
     }

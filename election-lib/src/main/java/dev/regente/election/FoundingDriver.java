@@ -306,7 +306,7 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
         if (!next.edit().agreed().isEmpty()) {
             logIfNew(
                     "changes",
-                    "a majority of the voters has the same edit of the peers, so the leader changes the voters, one at a time",
+                    "the peers of a majority agree on other voters, so the leader changes them, one at a time",
                     line -> LOG.info("Node {}: {}.", self, line));
         }
     }

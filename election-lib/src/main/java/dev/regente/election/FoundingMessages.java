@@ -11,7 +11,9 @@ import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Puts a {@link Decision} into words for an operator, with the commands that resolve it. */
@@ -54,7 +56,8 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
                 "'force-alone' has dropped it from the cluster, which has gone on with other voters (" + nodes + "). "
                         + describeRejoin();
             case OTHER_CLUSTER ->
-                "a second cluster of this name, which was founded apart from its own, runs on " + nodes + ". "
+                "a second cluster of this name, which was founded apart from its own or split off by force-alone, runs on "
+                        + nodes + ". "
                         + describeRejoin() + ". To keep this side instead, do that with the other nodes, or stop them"
                         + " and restart this one";
             case FOUNDED_APART ->
@@ -128,6 +131,8 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
         }
         String found = "its settings name the voters " + formatIds(wanted) + ", but it goes on with the cluster's: "
                 + formatIds(running) + ". ";
+        Set<NodeId> answering = running.ids();
+        answering.removeAll(edit.silent());
         if (wanted.contains(config.self()) && !running.contains(config.self())) {
             return edit.join() == Decision.Join.INVITED
                     ? ""
@@ -135,19 +140,34 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
                             + " a voter, run " + formatAddCommand(config.self(), running);
         } else if (running.ids().equals(wanted.ids())) {
             return describeRingOrder(decision, found);
-        } else if (!edit.silent().isEmpty() && (edit.isBacked() || !running.hasMajorityAmong(wanted.ids()))) {
-            return found + describeMissingMajority(decision);
-        } else if (!edit.isBacked() || !edit.agreed().isEmpty() || hold != Plan.Hold.NONE) {
-            // A list that only lags behind the commands of an operator is no edit.
+        } else if (!running.hasMajorityAmong(answering)) {
+            boolean isEdit = edit.isBacked() || !running.hasMajorityAmong(wanted.ids());
+            return isEdit ? found + describeMissingMajority(decision) : "";
+        } else if (!edit.agreed().isEmpty() || hold != Plan.Hold.NONE) {
             return "";
+        } else if (!edit.isBacked()) {
+            return describeLaggingList(decision, found);
         } else if (settings.changes() != FoundingSettings.Changes.BY_LEADER) {
             return found + describeFixedVoters();
         }
         List<String> commands = new ArrayList<>();
         wanted.without(running).forEach(id -> commands.add(formatAddCommand(id, running)));
         running.without(wanted).forEach(id -> commands.add(formatCommand("remove " + id.number(), running)));
-        return found + "The edit applies once a majority of those has it too. To change them now, run "
+        return found
+                + "The edit applies once a majority of those has it too. To change them sooner, while they have a leader, run "
                 + String.join(", then ", commands);
+    }
+
+    /** A list that only lags behind the members is no edit, but an operator may believe that it has dropped some. */
+    private String describeLaggingList(Decision decision, String found) {
+        Voters running = decision.edit().voters();
+        Set<NodeId> gone = running.without(settings.voters());
+        gone.retainAll(decision.edit().silent());
+        return gone.isEmpty() || !decision.hasChangedMembers()
+                ? ""
+                : found + "No answer comes from " + LogPhrases.formatNodes(gone) + ". Such voters still count, because"
+                        + " no edit has taken them out of this list. If they are gone for good, run "
+                        + formatRemovals(gone, running);
     }
 
     private static String describeRingOrder(Decision decision, String found) {
@@ -180,16 +200,13 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
         List<NodeId> joining = decision.edit().agreed().stream()
                 .filter(id -> !running.contains(id))
                 .toList();
-        String removals = leaving.stream()
-                .map(id -> formatCommand("remove " + id.number(), running))
-                .collect(Collectors.joining(", then "));
         String waiting = "the voters are " + formatIds(running) + " so far. The edit of the peers is waiting for ";
         if (!joining.isEmpty()) {
             return waiting + LogPhrases.formatNodes(joining) + " to start with the same peers and join";
         }
         return waiting + LogPhrases.formatNodes(leaving)
                 + " to stop, because the leader removes no running voter by itself." + " To do that now, run "
-                + removals;
+                + formatRemovals(leaving, running);
     }
 
     /** Says which voters were missing when this node founded its cluster; an empty text if none was. */
@@ -209,10 +226,10 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
         }
         Voters theirs = decision.foreign().values().iterator().next();
         return "split brain: a second cluster named '" + config.cluster() + "', with the voters " + formatIds(theirs)
-                + ", was founded apart from this one, whose voters are "
+                + ", was founded apart from, or has split off from, this one, whose voters are "
                 + formatIds(decision.plan().voters()) + ". It was met on "
                 + LogPhrases.formatNodes(List.copyOf(decision.foreign().keySet()))
-                + ". The two share no data, and may have given out the same tokens. If they are meant to be separate, correct"
+                + ". The two exchange no data, and may have given out the same tokens. If they are meant to be separate, correct"
                 + " the peers that name the other. Otherwise stop the nodes of one of them, and add them to the other with"
                 + " empty data directories. " + MemberClient.CHECK_DATA;
     }
@@ -222,6 +239,12 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
     }
 
     // --- commands
+
+    private String formatRemovals(Collection<NodeId> ids, Voters running) {
+        return ids.stream()
+                .map(id -> formatCommand("remove " + id.number(), running))
+                .collect(Collectors.joining(", then "));
+    }
 
     private String formatAddCommand(NodeId added, Voters running) {
         return formatCommand(

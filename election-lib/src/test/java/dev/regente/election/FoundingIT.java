@@ -224,6 +224,19 @@ class FoundingIT {
     }
 
     @Test
+    void logNamesAStoppedVoterThatTheListsNeverHad() throws Exception {
+        restartAll(1, 2);
+        awaitReady(1, 2);
+        start(3, peers(1, 2, 3), ElectionBuilder::joinIfRunning);
+        awaitReady(1, 2, 3);
+        try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
+            stop(3);
+            await(() -> log.has("If they are gone for good, run 'regente node remove 3 "), () -> log.lines);
+        }
+        awaitReady(1, 2, 3);
+    }
+
+    @Test
     void logSaysWhenAClusterIsFoundedWithoutAVoter() throws Exception {
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
             for (int id = 1; id <= 2; id++) {

@@ -32,7 +32,7 @@ public record Decision(
      * @param isReordered whether the order of the ring was edited before this start
      * @param agreed the nodes whose addition or removal a majority backs
      * @param toRemove the voters that this node must remove now
-     * @param silent the voters that do not answer, if the others are no majority; otherwise empty
+     * @param silent the voters that do not answer, if the settings name other voters; otherwise empty
      */
     public record Edit(
             Voters voters,

@@ -375,7 +375,7 @@ public final class FoundingKernel implements Kernel<NodeReport> {
                         isReordered,
                         edit.findAgreed(),
                         edit.findVotersToRemove(),
-                        findSilentMajority(plan.voters())),
+                        findSilentVoters(plan.voters())),
                 new TreeSet<>(foundedWithout),
                 others.listForeign());
     }
@@ -395,13 +395,16 @@ public final class FoundingKernel implements Kernel<NodeReport> {
                 .map(NodeReport::voters);
     }
 
-    private Set<NodeId> findSilentMajority(Voters voters) {
-        Set<NodeId> running = voters.ids();
-        running.removeIf(id -> !id.equals(settings.self())
-                && !peers.isConnected(id)
-                && peers.findLatest(id).isEmpty());
-        boolean isKnown = own.stored.isFormerMember() && own.leader == null && peers.isLookOver();
-        return isKnown && !voters.hasMajorityAmong(running) ? voters.without(voters.retain(running)) : new TreeSet<>();
+    private Set<NodeId> findSilentVoters(Voters voters) {
+        Set<NodeId> silent = voters.ids();
+        boolean matters = own.stored.isFormerMember()
+                && peers.isLookOver()
+                && !silent.equals(settings.voters().ids());
+        silent.removeIf(id -> !matters
+                || id.equals(settings.self())
+                || peers.isConnected(id)
+                || peers.findLatest(id).isPresent());
+        return silent;
     }
 
     // --- reports
