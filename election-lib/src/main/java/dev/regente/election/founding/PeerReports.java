@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -157,7 +158,7 @@ final class PeerReports {
         return select(answers, matches);
     }
 
-    private static List<NodeReport> select(TreeMap<NodeId, Received> received, Predicate<NodeReport> matches) {
+    private static List<NodeReport> select(SortedMap<NodeId, Received> received, Predicate<NodeReport> matches) {
         List<NodeReport> found = new ArrayList<>();
         for (Received each : received.values()) {
             if (matches.test(each.report())) {
@@ -196,7 +197,7 @@ final class PeerReports {
         return refusing;
     }
 
-    private static void saveOrRestore(StateFields state, String name, TreeMap<NodeId, Received> received) {
+    private static void saveOrRestore(StateFields state, String name, SortedMap<NodeId, Received> received) {
         state.byNode(
                 name,
                 "of",
