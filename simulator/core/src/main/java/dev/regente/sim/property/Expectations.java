@@ -164,14 +164,16 @@ public final class Expectations implements Checker {
 
     /**
      * Returns the result of each expectation. An expectation that is still undecided is judged as if the run ended now.
-     * If a violation has ended the run early, expectations that a longer run could have met are left out.
+     * If a violation has ended the run early, expectations that a longer run could have met or broken are left out.
      */
     public List<Result> results(Simulation simulation) {
         boolean endedEarly = !simulation.violations().isEmpty() && simulation.now() < untilNanos;
         List<Result> results = new ArrayList<>();
         for (Expectation each : all) {
             boolean held = each.held == null ? each.isMetAtEnd(simulation) : each.held;
-            if (held || each.held != null || !endedEarly || !each.canStillBeMet()) {
+            // The rest of the run could have turned such a result either way.
+            boolean isOpen = endedEarly && each.held == null && (held ? !legacy : each.canStillBeMet());
+            if (!isOpen) {
                 results.add(new Result(each.text, held));
             }
         }

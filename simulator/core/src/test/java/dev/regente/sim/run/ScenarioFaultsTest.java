@@ -265,13 +265,16 @@ class ScenarioFaultsTest {
         ScenarioRun.Outcome whole = run(scenario);
         assertThat(whole.violations()).isEmpty();
         assertThat(whole.expectations()).hasSize(7);
-        ScenarioRun.Outcome cut = run(scenario + "  always: [not crashed(2)]\n");
+        ScenarioRun.Outcome cut = run(scenario + "  always: [not crashed(2), not crashed(1)]\n");
         assertThat(cut.violations()).extracting(Violation::property).containsExactly("not crashed(2)");
         assertThat(cut.expectations())
                 .filteredOn(each -> !each.held())
                 .extracting(Expectations.Result::text)
                 .containsExactly("always not crashed(2)");
-        assertThat(cut.expectations()).hasSize(4);
+        assertThat(cut.expectations())
+                .filteredOn(Expectations.Result::held)
+                .extracting(Expectations.Result::text)
+                .containsExactlyInAnyOrder("sometimes elected(3)", "leader at 6s: 3");
     }
 
     @Test
