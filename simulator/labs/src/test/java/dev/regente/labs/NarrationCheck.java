@@ -25,7 +25,7 @@ record NarrationCheck(ElectionRounds rounds, List<JsonNode> events) {
             "down", NODES + " (is|are) down",
             "crashed", NODES + " crash(es)?",
             "started", NODES + " comes? back",
-            "link-down", NODES + " notices? that the link to " + OTHERS + " is down",
+            "link-down", NODES + " assumes? that the link to " + OTHERS + " is down",
             "timer", "(A timer|The timer (?<what>\\S+)) expires on " + NODES,
             "no answer", NODES + " gets? no answer from " + OTHERS,
             "leads", NODES + " (becomes the leader|become leaders)",

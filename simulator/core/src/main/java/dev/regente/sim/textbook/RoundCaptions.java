@@ -126,7 +126,7 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
             case NO_ANSWER -> "{nodes} <gets|get> no answer from {others}.";
             case TIMER_EXPIRES -> "The timer {what} expires on {nodes}.";
             case SOME_TIMER_EXPIRES -> "A timer expires on {nodes}.";
-            case LOSES_LINK -> "{nodes} <notices|notice> that the link to {others} is down.";
+            case LOSES_LINK -> "{nodes} <assumes|assume> that the link to {others} is down.";
             case OVERLAPS -> "{what} ms, overlapping <lap|laps> {others}.";
             case STARTS_ELECTION -> "{nodes} <starts|start> an election.";
             case MESSAGE_IS_BACK -> "{what} is back at {nodes}.";
@@ -163,7 +163,7 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
             case NO_ANSWER -> "{nodes} não <recebe|recebem> resposta de {others}.";
             case TIMER_EXPIRES -> "O temporizador {what} expira em {nodes}.";
             case SOME_TIMER_EXPIRES -> "Um temporizador expira em {nodes}.";
-            case LOSES_LINK -> "{nodes} <percebe|percebem> que o enlace com {others} caiu.";
+            case LOSES_LINK -> "{nodes} <supõe|supõem> que o enlace com {others} caiu.";
             case OVERLAPS -> "{what} ms, em paralelo com <a volta|as voltas> {others}.";
             case STARTS_ELECTION -> "{nodes} <inicia|iniciam> uma eleição.";
             case MESSAGE_IS_BACK -> "{what} retorna a {nodes}.";
