@@ -8,6 +8,7 @@ import dev.regente.election.observe.Health;
 import dev.regente.election.runtime.CapturedLog;
 import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.tcp.LoopbackPorts;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -286,8 +287,8 @@ class FoundingIT {
         }
         int port = Integer.parseInt(places[0].substring(places[0].lastIndexOf(':') + 1));
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG");
-                ServerSocketChannel original =
-                        ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", port))) {
+                ServerSocketChannel original = ServerSocketChannel.open()
+                        .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
             start(2, "2" + places[4].substring(1), node -> node.data(copy));
             await(() -> log.has("a copy from another address"), () -> log.lines);
             original.configureBlocking(false);

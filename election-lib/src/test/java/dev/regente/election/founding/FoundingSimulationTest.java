@@ -178,7 +178,7 @@ class FoundingSimulationTest {
             roll(cluster, List.of(1, 2), THREE);
             cluster.disks.get(3).writeNanos = (moment % 3 == 0 ? 700 : 3) * MILLI;
             cluster.start(3, THREE, false);
-            cluster.run(50 * moment * MILLI);
+            cluster.run(50 * MILLI * moment);
             cluster.partition(Set.of(1, 2));
             cluster.disks.get(3).writeNanos = 3 * MILLI;
             roll(cluster, List.of(3, 4, 5), FIVE);
@@ -194,9 +194,10 @@ class FoundingSimulationTest {
         int runs = LONG ? 6000 : 360;
         System.out.println("random edits from -Dregente.seed=" + firstSeed);
         Map<String, Integer> reached = new TreeMap<>();
-        for (int run = 0; run < runs; run++) {
-            operate(Kind.values()[run % Kind.values().length], firstSeed + run / Kind.values().length)
-                    .forEach(each -> reached.merge(each, 1, Integer::sum));
+        for (Kind kind : Kind.values()) {
+            for (int run = 0; run < runs / Kind.values().length; run++) {
+                operate(kind, firstSeed + run).forEach(each -> reached.merge(each, 1, Integer::sum));
+            }
         }
         System.out.println("runs that reached each state, of " + runs + ": " + reached);
         assertThat(reached.get("all ready")).isGreaterThan(runs * 9 / 10);
