@@ -26,7 +26,7 @@ final class LogHeapCheck {
 
         if (needed > heapBytes / 4 * 3) {
             throw new StartException(
-                    "the log in " + data + " needs about " + needed / MEGABYTE + " MB, too much for a heap of "
+                    "the log in " + data + " needs about " + needed / MEGABYTE + " MB, more than 75 % of a heap of "
                             + heapBytes / MEGABYTE + " MB. Nothing is lost: start this node once with"
                             + " REGENTE_JAVA_OPTS=-Xmx" + (needed * 3 / 2 / MEGABYTE + 256)
                             + "m. It then compacts the log, and the default heap is enough again",
