@@ -42,6 +42,9 @@ import org.sqlite.SQLiteDataSource;
  * extra election, so further lines about leaders are allowed at INFO. Any other line, and so any warning, fails the test.
  */
 class ElectionLogIT {
+    /** The founder that votes first says this. The other may have found it running by then. */
+    private static final String FOUNDED = "INFO Node [13] has founded a new cluster without an answer from node 2.*";
+
     private static final Pattern LINE = Pattern.compile("\\b(INFO|WARN|ERROR)\\b.*? - (.*)");
     private static final String CAUSED_BY_LOAD =
             "INFO Node \\d (is now the leader|is no longer the leader|follows node|has had no leader) .*";
@@ -71,6 +74,7 @@ class ElectionLogIT {
         awaitLeader(three, one);
         Election two = start(2, peers);
         awaitLeader(three, one, two);
+        await(() -> loggedLines().stream().anyMatch(line -> line.matches(FOUNDED)), this::loggedLines);
         assertLogged("1-start.txt");
 
         three.control().isolate(true);
@@ -317,6 +321,7 @@ class ElectionLogIT {
     private List<String> unexpectedLines(List<String> expected) {
         return loggedLines().stream()
                 .filter(line -> !expected.contains(line) && !line.matches(CAUSED_BY_LOAD))
+                .filter(line -> !line.matches(FOUNDED))
                 .toList();
     }
 
