@@ -3,7 +3,7 @@ package dev.regente.election.spring;
 import static dev.regente.support.Await.await;
 
 import dev.regente.election.Election;
-import dev.regente.election.FreePorts;
+import dev.regente.election.tcp.LoopbackPorts;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class FoundingSettingsIT {
                         StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
                         Map.of(
                                 "REGENTE_PEERS",
-                                FreePorts.peers(3),
+                                LoopbackPorts.peers(3),
                                 "REGENTE_NODE",
                                 "1",
                                 "REGENTE_DATA",
