@@ -205,7 +205,7 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
             return waiting + LogPhrases.formatNodes(joining) + " to start with the same peers and join";
         }
         return waiting + LogPhrases.formatNodes(leaving)
-                + " to stop, because the leader removes no running voter by itself." + " To do that now, run "
+                + " to stop, because the leader removes no running voter by itself. To do that now, run "
                 + formatRemovals(leaving, running);
     }
 
