@@ -7,9 +7,11 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -60,6 +62,14 @@ public final class PlaygroundPage {
             "textbook.js",
             "playground.js");
 
+    /** The page is written once and downloaded often, so it is worth the slowest level of compression. */
+    private static final class TightGzipStream extends GZIPOutputStream {
+        TightGzipStream(OutputStream out) throws IOException {
+            super(out);
+            def.setLevel(Deflater.BEST_COMPRESSION);
+        }
+    }
+
     private PlaygroundPage() {}
 
     /**
@@ -85,7 +95,7 @@ public final class PlaygroundPage {
 
     private static String gzipAndEncode(InputStream script) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+        try (GZIPOutputStream out = new TightGzipStream(packed)) {
             script.transferTo(out);
         }
         return ViewerPage.encodeBase64(packed);

@@ -42,7 +42,7 @@ public final class ViewerPage implements AutoCloseable {
             "controls.js",
             "probe.js",
             "viewer.js");
-    private static final int LINE = 120;
+    private static final int LINE = 960;
 
     private final ByteArrayOutputStream packed = new ByteArrayOutputStream(1 << 16);
     private final Writer lines;
