@@ -2,7 +2,7 @@
 rem Starts Regente. In a checkout it builds it on first use and after a new commit; after changing a source run: mvn -DskipTests package
 rem
 rem   JAVA_HOME          the JDK to use (17 or later); without it, the java on the PATH
-rem   REGENTE_JAVA_OPTS  more options for the JVM, after ours
+rem   REGENTE_JAVA_OPTS  more options for the JVM; a heap size or a collector, also in JAVA_TOOL_OPTIONS, replaces ours
 rem   REGENTE_CLASSPATH  more classes: kernels that a scenario of "sim" names, or a JDBC driver for "node" and "run"
 rem   REGENTE_PRINT      when set, prints the JVM's command line, one word a line, in place of running it
 rem
@@ -97,30 +97,46 @@ call :maven simulator/playground
 if errorlevel 1 goto fail
 :ready
 
+rem The user's options win: Java refuses two collectors, or heap sizes that contradict each other. A file of options may hold either.
+setlocal EnableDelayedExpansion
+set "theirs=options !JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS! !_JAVA_OPTIONS! !REGENTE_JAVA_OPTS!"
+endlocal & set "theirs=%theirs:"=%"
+set "theirs=%theirs: @= UseG1GC -Xmx%"
+set "theirs=%theirs:VMOptionsFile=UseG1GC -Xmx%"
+set "collector=-XX:+UseSerialGC"
+if not "%theirs:UseG1GC=%"=="%theirs%" set "collector="
+if not "%theirs:UseParallelGC=%"=="%theirs%" set "collector="
+if not "%theirs:UseZGC=%"=="%theirs%" set "collector="
+if not "%theirs:UseShenandoahGC=%"=="%theirs%" set "collector="
+
 rem in quotes, because a list of words would be cut at the equals sign too
-set common=-XX:+UseSerialGC -XX:-UsePerfData -Xshare:auto -XX:+UnlockDiagnosticVMOptions "-XX:ArchiveRelocationMode=0" -Xlog:disable
+set common=%collector% -XX:-UsePerfData -Xshare:auto -XX:+UnlockDiagnosticVMOptions "-XX:ArchiveRelocationMode=0" -Xlog:disable
 rem SQLite is a native library, and newer versions of Java warn of those that nobody allowed
 if %major% GEQ 24 set common=%common% "--enable-native-access=ALL-UNNAMED"
 set "kind=full"
 set "jars=%lib%\*"
 set "more="
-set flags="-XX:TieredStopAtLevel=1" -Xmx256m
+set flags="-XX:TieredStopAtLevel=1"
+set "heap=-Xmx256m"
 rem what measures for long is worth a better compiler; the rest is over before that has paid, or must be ready soon;
 rem the young generation of a server is no larger than it has to be: the less there is to free, the sooner the others notice that it was killed
-if "%~1"=="server" set "flags=-Xmn80m -Xmx256m"
-if "%~1"=="bench" set "flags=-Xmx256m"
+if "%~1"=="server" set "heap=-Xmn80m -Xmx256m"
+if "%~1"=="server" set "flags="
+if "%~1"=="bench" set "flags="
 if "%~1"=="node" goto node
 if "%~1"=="run" goto node
 if "%~1"=="sim" goto sim
 goto archive
 :node
 set "kind=node"
-set flags="-XX:TieredStopAtLevel=1" -Xms8m -Xmn2m -Xmx32m -Xss512k "-XX:ReservedCodeCacheSize=8m" "-XX:MaxMetaspaceSize=48m"
+set "heap=-Xms8m -Xmn2m -Xmx32m"
+set flags="-XX:TieredStopAtLevel=1" -Xss512k "-XX:ReservedCodeCacheSize=8m" "-XX:MaxMetaspaceSize=48m"
 if defined REGENTE_CLASSPATH set "more=;%REGENTE_CLASSPATH%"
 goto archive
 :sim
 set "kind=sim"
-set "flags=-Xmx2g"
+set "flags="
+set "heap=-Xmx2g"
 rem these follow the jars: the archive of classes is made from the jars alone, and fits with and without them
 if not defined installed set "more=;%browser%"
 if defined REGENTE_CLASSPATH set "more=%more%;%REGENTE_CLASSPATH%"
@@ -129,7 +145,10 @@ if defined REGENTE_CLASSPATH set "more=%more%;%REGENTE_CLASSPATH%"
 rem A server without memory may look healthy and do nothing: it ends with status 3, and says so, for a supervisor to restart it.
 set "end="
 for %%c in (node server atm mail clinic) do if "%~1"=="%%c" set "end=-XX:+ExitOnOutOfMemoryError -XX:+DisplayVMOutputToStderr"
-set flags=%flags% %end%
+if not "%theirs:-Xm=%"=="%theirs%" set "heap="
+if not "%theirs:HeapSize=%"=="%theirs%" set "heap="
+if not "%theirs:RAMPercentage=%"=="%theirs%" set "heap="
+set flags=%flags% %heap% %end%
 set "archive=%state%\%kind%-%version%.jsa"
 if exist "%archive%" goto archived
 echo regente: caching classes to speed up later starts, first use only...>&2

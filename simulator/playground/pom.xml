@@ -57,7 +57,8 @@
                 <!-- a process of its own: the quick compiler alone needs half of the time -->
                 <java classname="dev.regente.sim.playground.EngineCompiler" classpathref="maven.compile.classpath" failonerror="true" fork="true">
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
-                  <jvmarg value="-XX:+UseSerialGC"/>
+                  <!-- selects SerialGC, unless the environment names a collector -->
+                  <jvmarg value="-XX:ActiveProcessorCount=1"/>
                   <arg file="${engine}"/>
                   <arg file="${project.build.directory}/engine.made-from"/>
                 </java>

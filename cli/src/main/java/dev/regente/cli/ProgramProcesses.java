@@ -85,13 +85,12 @@ final class ProgramProcesses implements AutoCloseable {
     private volatile boolean isKilled;
 
     /**
-     * Starts the program. It shares the standard input and output of this JVM, and inherits the environment of this JVM
+     * Starts the program. It shares the standard input and output of this JVM, and inherits the user's environment
      * plus the variables in {@code environment}.
      */
     ProgramProcesses(List<String> command, Map<String, String> environment, Tools tools) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(tools.prlimit() ? wrapWithFileLockLimit(marker, command) : command);
-        builder.environment().remove(WindowsCommandLine.ARGUMENTS);
-        builder.environment().remove(WindowsCommandLine.JAVA);
+        ProgramEnvironment.restore(builder.environment());
         builder.environment().putAll(environment);
         builder.environment().put(VARIABLE, Long.toString(marker));
         hasShell = tools.shell();

@@ -149,6 +149,12 @@ class WindowsIT {
                 .doesNotContain("too long");
     }
 
+    @Test
+    void javaOptionsOfTheUserWin() throws Exception {
+        String options = "set \"JAVA_TOOL_OPTIONS=-Xms300m -XX:+UseParallelGC -XX:+PrintCommandLineFlags -Dhosts=a|b\"";
+        assertThat(run(0, options, ".\\regente --version")).contains("-XX:InitialHeapSize=314572800");
+    }
+
     @ParameterizedTest
     @CsvSource({"java, Ring.java", "python, ring.py"})
     void solutionOfLabGetsAllPoints(String language, String file) throws Exception {

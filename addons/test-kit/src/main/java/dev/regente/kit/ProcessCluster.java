@@ -85,14 +85,26 @@ public final class ProcessCluster implements AutoCloseable {
     public static List<String> java(List<String> options, String mainClass, List<String> arguments) {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // Keep the heap small. Peers notice the death of a killed process sooner if the operating system has less
-        // memory to free.
-        words.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmn12m", "-Xmx256m"));
+        words.add("-XX:TieredStopAtLevel=1");
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> !option.matches("-agent.*|-javaagent.*|-XX:(ArchiveClassesAtExit|AOTCacheOutput).*"))
                 .forEach(words::add);
+        if (options.stream().anyMatch(option -> option.startsWith("-Xmx"))) {
+            words.add("-Xms0"); // cancels an inherited initial size, which may be larger
+        }
         words.addAll(List.of("-cp", System.getProperty("java.class.path")));
         words.addAll(options);
+        // Java refuses two collectors, and an initial heap that is larger than the maximum.
+        if (words.stream()
+                .noneMatch(option -> option.matches("-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC"))) {
+            words.add(1, "-XX:+UseSerialGC");
+        }
+        // Keep the heap small. Peers notice the death of a killed process sooner if the operating system has less
+        // memory to free.
+        words.add(1, "-Xmn12m");
+        if (words.stream().noneMatch(option -> option.matches("-Xms.*|-XX:(Initial|Min)HeapSize=.*"))) {
+            words.add(1, "-Xmx256m");
+        }
         words.add(mainClass);
         words.addAll(arguments);
         return words;

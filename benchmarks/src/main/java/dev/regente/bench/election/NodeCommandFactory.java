@@ -102,7 +102,8 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
 
     /** Returns the command that runs {@link EmbeddedNode} with the given number of named elections. */
     NodeCluster.Command createManyElectionsCommand(String algorithm, String level, int elections) {
-        return createEmbeddedCommand(CommandLineArguments.of(jvm, "-Xmx512m", "-Xmn32m"), algorithm, level, elections);
+        return createEmbeddedCommand(
+                CommandLineArguments.of(jvm, "-Xms8m", "-Xmx512m", "-Xmn32m"), algorithm, level, elections);
     }
 
     private NodeCluster.Command createEmbeddedCommand(
@@ -121,7 +122,7 @@ record NodeCommandFactory(ClusterOptions options, Path launcher, List<String> jv
     /** Returns the command that runs {@link EmbeddedNode} with a lease store. */
     NodeCluster.Command createLeaseStoreCommand(String url, String cluster, String algorithm, String level) {
         // Use this program's class path, because the launcher's class path for nodes has no JDBC driver.
-        List<String> java = List.of(jvm.get(0), "-Xmx256m", "-cp", System.getProperty("java.class.path"));
+        List<String> java = List.of(jvm.get(0), "-Xms0", "-Xmx256m", "-cp", System.getProperty("java.class.path"));
         NodeCluster.Command program = createEmbeddedCommand(java, algorithm, level, EmbeddedNode.ONE_ELECTION);
         Path name = Path.of(cluster + "-" + algorithm + "-" + level);
         return (id, peers, data) -> program.buildCommandLine(id, url, name);

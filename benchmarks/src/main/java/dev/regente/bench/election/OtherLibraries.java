@@ -60,7 +60,7 @@ final class OtherLibraries implements AutoCloseable {
                     + " mvn -q -f benchmarks/other-libraries package (downloads 90 MB)");
         }
         String jars = target.resolve("classes") + File.pathSeparator + target.resolve("lib") + File.separator + "*";
-        java = CommandLineArguments.of(nodes.jvm().get(0), "-Xmx256m", "-cp", jars);
+        java = CommandLineArguments.of(nodes.jvm().get(0), "-Xms0", "-Xmx256m", "-cp", jars);
         times = CommandLineArguments.of(
                 nodes.options().timing.heartbeat().toMillis(),
                 nodes.options().timing.timeout().toMillis());

@@ -168,8 +168,10 @@ public final class ImportBench extends AbstractBenchmark {
                 java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", classPath);
         List<String> command =
                 CommandLineArguments.of(jvm, MeasuredProcess.class.getName(), cost, mainClass, arguments);
-        Process process = new ProcessBuilder(command)
-                .redirectInput(Files.writeString(directory.resolve("password"), "demo\n")
+        ProcessBuilder builder = new ProcessBuilder(command);
+        // The figures hold for the options above, which these variables could contradict.
+        builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        Process process = builder.redirectInput(Files.writeString(directory.resolve("password"), "demo\n")
                         .toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

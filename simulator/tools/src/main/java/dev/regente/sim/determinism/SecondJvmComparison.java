@@ -147,10 +147,9 @@ public record SecondJvmComparison(Path javaHome) {
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:hashCode=0",
-                "-XX:+UseSerialGC",
                 "-XX:ActiveProcessorCount=1",
                 "-XX:TieredStopAtLevel=1",
-                "-Xmx512m",
+                "-XX:ErgoHeapSizeLimit=512m", // unlike -Xmx, it yields to a heap size in the environment
                 "-Duser.language=tr",
                 "-Duser.country=TR", // in Turkish, "i" and "I" are not the same letter, which exposes locale-dependent
                 // code

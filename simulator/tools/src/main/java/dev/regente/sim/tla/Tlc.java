@@ -86,9 +86,11 @@ public final class Tlc {
         // only a single-threaded search finds a shortest counterexample.
         Process tlc = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx2g",
+                        // Unlike -Xmx2g and -XX:+UseSerialGC, these three yield to options in the environment.
+                        "-XX:ErgoHeapSizeLimit=2g",
+                        "-XX:MaxRAMPercentage=75",
+                        "-XX:ActiveProcessorCount=1",
                         "-Xss16m",
-                        "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=" + compilers,
                         "-Djava.io.tmpdir=.",
                         "-cp",
