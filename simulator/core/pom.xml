@@ -68,6 +68,10 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>dev.regente</groupId>
+          <artifactId>test-support</artifactId>
+        </dependency>
+        <dependency>
           <groupId>com.fasterxml.jackson.core</groupId>
           <artifactId>jackson-databind</artifactId>
           <scope>test</scope>

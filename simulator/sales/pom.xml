@@ -36,6 +36,10 @@
       <dependencies>
         <dependency>
           <groupId>dev.regente</groupId>
+          <artifactId>test-support</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>dev.regente</groupId>
           <artifactId>test-kit</artifactId>
           <scope>test</scope>
         </dependency>

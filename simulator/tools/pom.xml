@@ -106,6 +106,10 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>dev.regente</groupId>
+          <artifactId>test-support</artifactId>
+        </dependency>
+        <dependency>
           <groupId>com.code-intelligence</groupId>
           <artifactId>jazzer-junit</artifactId>
         </dependency>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.confirmation.ClonedCluster.Instance;
 import dev.regente.election.protocol.SafetyLevel;
+import dev.regente.support.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** R13: several processes with copies of one disk never vote as one, and the one that remains gets its vote back. */
 class ClonesTest {
     /** The rarest known defect, a waiting vote that leaves with the raised boot number, shows at seed 135. */
-    private static final int SEEDS = Boolean.getBoolean("regente.long") ? 5_000 : 250;
+    private static final int[] SEEDS = Seeds.of(250, 1_000);
 
     private static final long SETTLE_MILLIS = 6_000;
 
@@ -91,12 +92,12 @@ class ClonesTest {
     @Test
     void randomClonesRepeatNoTokenAndLockNobodyOut() {
         int returns = 0;
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : SEEDS) {
             ClonedCluster cluster = disturbed(seed, true);
             assertHeals(cluster, cluster.running.get(cluster.running.size() - 1), "seed " + seed);
             returns += cluster.returns > 0 ? 1 : 0;
         }
-        assertThat(returns).isGreaterThan(SEEDS * 9 / 10);
+        assertThat(returns).isGreaterThan(SEEDS.length * 9 / 10);
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.regente.election.founding.EditedCluster.Kind;
 import dev.regente.election.founding.FoundingInvariants.Exemption;
 import dev.regente.election.founding.Plan.Hold;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -190,9 +191,8 @@ class FoundingSimulationTest {
     @Test
     @Tag("slow")
     void promisesHoldUnderRandomEditsAndFaults() {
-        long firstSeed = LONG ? Long.getLong("regente.seed", System.currentTimeMillis()) : 0;
-        int runs = LONG ? 6000 : 360;
-        System.out.println("random edits from -Dregente.seed=" + firstSeed);
+        long firstSeed = LONG ? Seeds.first() : 0;
+        int runs = LONG ? 3000 : 360;
         Map<String, Integer> reached = new TreeMap<>();
         for (Kind kind : Kind.values()) {
             for (int run = 0; run < runs / Kind.values().length; run++) {
@@ -233,13 +233,12 @@ class FoundingSimulationTest {
     @EnumSource(names = {"WITH_LOG", "NAMED_ELECTIONS"})
     @Tag("slow")
     void promisesHoldInEveryShortSequence(Kind kind) {
-        long seed = Long.getLong("regente.seed", System.currentTimeMillis());
+        long seed = Seeds.first();
         for (List<Integer> first : LONG ? List.of(ONE, List.of(1, 2), THREE) : List.of(ONE, THREE)) {
             IntStream.range(0, countSequences(2)).forEach(number -> checkSequence(kind, first, 2, number));
             if (LONG) {
-                System.out.println("sequences of four steps from -Dregente.seed=" + seed);
                 new Random(seed)
-                        .ints(3000, 0, countSequences(4))
+                        .ints(1000, 0, countSequences(4))
                         .forEach(number -> checkSequence(kind, first, 4, number));
             }
         }

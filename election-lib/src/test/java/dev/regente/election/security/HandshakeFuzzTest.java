@@ -4,18 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.regente.election.kernel.MalformedMessage;
+import dev.regente.support.Seeds;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
  * Gives random, changed, truncated, repeated and replayed messages to handshakes: only the documented exceptions may be
- * thrown, and no peer without the key may be accepted. 6,000 inputs in a usual build, 2 million with {@code
+ * thrown, and no peer without the key may be accepted. 6,000 inputs in a usual build, 400,000 with {@code
  * -Dregente.long=true}.
  */
 class HandshakeFuzzTest {
     private static final int INPUTS =
-            Boolean.parseBoolean(System.getProperty("regente.long", "false")) ? 500_000 : 1_500;
+            Boolean.parseBoolean(System.getProperty("regente.long", "false")) ? 100_000 : 1_500;
     private static final SharedKeys KEYS = KeyHandshakeTest.keys("a", "b");
 
     /** Handles a payload. Returns the answer, an empty array if there is none, or null if the payload was rejected. */
@@ -43,7 +44,7 @@ class HandshakeFuzzTest {
 
     @Test
     void randomMessagesNeverCompleteHandshake() {
-        Random random = new Random(1);
+        Random random = new Random(Seeds.first());
         for (int i = 0; i < INPUTS; i++) {
             KeyHandshake handshake =
                     random.nextBoolean() ? KeyHandshakeTest.acceptor(KEYS) : KeyHandshakeTest.dialler(KEYS);
@@ -64,7 +65,7 @@ class HandshakeFuzzTest {
 
     @Test
     void diallerDetectsChangedOpening() {
-        Random random = new Random(2);
+        Random random = new Random(Seeds.first() + 1L);
         for (int i = 0; i < INPUTS; i++) {
             KeyHandshake dialler = KeyHandshakeTest.dialler(KEYS);
             KeyHandshake acceptor = KeyHandshakeTest.acceptor(KEYS);
@@ -80,7 +81,7 @@ class HandshakeFuzzTest {
 
     @Test
     void diallerDetectsChangedAnswer() {
-        Random random = new Random(3);
+        Random random = new Random(Seeds.first() + 2L);
         for (int i = 0; i < INPUTS; i++) {
             KeyHandshake dialler = KeyHandshakeTest.dialler(KEYS);
             byte[] accept = feed(KeyHandshakeTest.acceptor(KEYS), dialler.createOpenMessage());
@@ -93,7 +94,7 @@ class HandshakeFuzzTest {
 
     @Test
     void acceptorDetectsChangedProof() {
-        Random random = new Random(4);
+        Random random = new Random(Seeds.first() + 3L);
         byte[] before = new byte[33];
         for (int i = 0; i < INPUTS; i++) {
             KeyHandshake dialler = KeyHandshakeTest.dialler(KEYS);

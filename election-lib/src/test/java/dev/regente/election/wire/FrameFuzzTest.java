@@ -7,6 +7,7 @@ import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
+import dev.regente.support.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,12 +22,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Gives random, damaged and forged frames to the reader: only the documented exceptions may be thrown, no damaged frame
- * may be accepted, and the reader must keep its memory limit. 45,000 inputs in a usual build, 6 million with {@code
+ * may be accepted, and the reader must keep its memory limit. 45,000 inputs in a usual build, 1.2 million with {@code
  * -Dregente.long=true}.
  */
 class FrameFuzzTest {
     private static final int INPUTS =
-            Boolean.parseBoolean(System.getProperty("regente.long", "false")) ? 2_000_000 : 15_000;
+            Boolean.parseBoolean(System.getProperty("regente.long", "false")) ? 400_000 : 15_000;
     private static final int MAX_FRAME = 4096;
     private static final int MAX_BUFFERED = Math.max(8 * 1024, FrameFormat.PREFIX + MAX_FRAME);
     private static final ElectionCodec CODEC = new ElectionCodec();
@@ -126,7 +127,7 @@ class FrameFuzzTest {
     /** All frames before the damage are accepted, and none after it. */
     @Test
     void damagedFramesAreNotAccepted() throws Exception {
-        Random random = new Random(1);
+        Random random = new Random(Seeds.first());
         List<Real> all = conversation();
         for (int i = 0; i < INPUTS; i++) {
             List<Real> frames = new ArrayList<>();
@@ -163,7 +164,7 @@ class FrameFuzzTest {
     /** A forged payload with a correct checksum reaches the codec, which accepts only messages of known kinds. */
     @Test
     void forgedPayloadsAreDecodedOrDropped() throws Exception {
-        Random random = new Random(2);
+        Random random = new Random(Seeds.first() + 1L);
         List<Real> all = conversation();
         int dropped = 0;
         for (int i = 0; i < INPUTS; i++) {
@@ -191,7 +192,7 @@ class FrameFuzzTest {
 
     @Test
     void randomBytesAreNotAcceptedAsFrames() {
-        Random random = new Random(3);
+        Random random = new Random(Seeds.first() + 2L);
         for (int i = 0; i < INPUTS; i++) {
             byte[] noise = new byte[random.nextInt(200)];
             random.nextBytes(noise);

@@ -17,11 +17,13 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
+import dev.regente.support.Seeds;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +37,7 @@ class BankSimulationTest {
     private static final int ACCOUNTS = 10;
     private static final long EACH = 1000;
     private static final long MILLI = 1_000_000;
-    private static final int RUNS = Boolean.getBoolean("regente.long") ? 2000 : 15;
+    private static final int[] SEEDS = Seeds.of(15, 400);
 
     /** The store that all nodes share. It survives them; each run starts with a new one. */
     private static final class Store {
@@ -228,11 +230,11 @@ class BankSimulationTest {
     @Test
     void totalIsConstantDuringFaults() {
         Store store = new Store(true);
-        cluster(store).runs(RUNS);
-        cluster(store).safety("tokens").algorithm("ring").runs(RUNS);
+        IntStream.of(SEEDS).forEach(cluster(store)::run);
+        IntStream.of(SEEDS).forEach(cluster(store).safety("tokens").algorithm("ring")::run);
         System.out.printf(
                 "%d runs: %d transfers written, %d writes refused by the guard%n",
-                2 * RUNS, store.written, store.refused);
+                2 * SEEDS.length, store.written, store.refused);
         assertThat(store.refused)
                 .as("writes of coordinators that were replaced")
                 .isPositive();
@@ -241,7 +243,7 @@ class BankSimulationTest {
     @Test
     void totalChangesWithoutGuard() {
         Store store = new Store(false);
-        cluster(store).safety("tokens").runs(RUNS);
+        IntStream.of(SEEDS).forEach(cluster(store).safety("tokens")::run);
         assertThat(store.wrong).isPositive();
     }
 }

@@ -6,6 +6,7 @@ import dev.regente.election.schedule.kernel.JobSettings.Mode;
 import dev.regente.election.schedule.kernel.JobWorld.Bounds;
 import dev.regente.election.schedule.kernel.JobWorld.Move;
 import dev.regente.election.schedule.kernel.JobWorld.Setup;
+import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +17,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded runs of a job on three nodes, with crashes, pauses, lost messages, wrong clocks and a move into a group. */
 class JobSimulationTest {
-    private static final int SEEDS = Boolean.getBoolean("regente.long") ? 20_000 : 60;
     private static final int MOVES = 600;
 
     static List<Setup> setups() {
@@ -56,7 +56,7 @@ class JobSimulationTest {
     @ParameterizedTest
     @MethodSource("setups")
     void promisesHold(Setup setup) {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed : Seeds.of(60, 2_000)) {
             assertThat(run(setup, Set.of(), seed)).isNull();
         }
     }

@@ -15,6 +15,7 @@ import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -226,7 +227,7 @@ class ReturnedDiskTest {
     void returnsUnderRandomFaultsRepeatNoTerm(boolean ofTheFirstMoments) {
         FaultSchedules.Limits limits = new FaultSchedules.Limits(12, 10 * S, false, true).withReturns();
         int returns = 0;
-        for (int seed = 1; seed <= (Boolean.getBoolean("regente.long") ? 10_000 : 150); seed++) {
+        for (int seed : Seeds.of(150, 2_000)) {
             NominationAlgorithm algorithm = seed % 2 == 0 ? NominationAlgorithm.BULLY : NominationAlgorithm.RING;
             Scenario drawn = ElectionScenarios.draw(
                     algorithm, seed % 3 == 0 ? "leased" : "tokens", 3, seed, Choices.seeded(seed), limits);

@@ -6,6 +6,7 @@ import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class FaultMatrixTest {
 
-    private static final int SEEDS = Boolean.getBoolean("regente.long") ? 20 : 2;
     private static final int MOST_EVENTS = 20_000;
     private static final String NETWORK = "network: { latency: { uniform: [1ms, 20ms] }%s }\n";
 
@@ -64,7 +64,7 @@ class FaultMatrixTest {
     @MethodSource("algorithms")
     void noFaultCausesAViolation(String algorithm) {
         for (int nodes : algorithm.startsWith("database") ? List.of(2, 3, 7) : List.of(1, 2, 3, 7)) {
-            for (int seed = 1; seed <= SEEDS; seed++) {
+            for (int seed : Seeds.of(2, 4)) {
                 for (String fault : faults(nodes, seed)) {
                     String text = "seed: %d\nuntil: 14s\ncluster: { algorithm: %s, nodes: %d }\n%s"
                             .formatted(seed, algorithm, nodes, fault);

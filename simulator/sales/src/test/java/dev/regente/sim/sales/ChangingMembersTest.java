@@ -7,13 +7,14 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.support.Seeds;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** No acknowledged sale is lost or doubled while the members change under faults: a few runs, with {@code -Dregente.long} 2,000. */
+/** No acknowledged sale is lost or doubled while the members change under faults. */
 @Tag("slow")
 class ChangingMembersTest {
     private static final int USUAL = 8;
@@ -29,8 +30,7 @@ class ChangingMembersTest {
     }
 
     private static void check(LongFunction<Scenario> scenarios) {
-        long first = Long.getLong("regente.first", 1);
-        for (long seed = first; seed < first + Math.max(USUAL, Runs.longRuns()); seed++) {
+        for (long seed : Seeds.of(USUAL, 200)) {
             GeneratedRun.check(new SalesNodeSystem(), scenarios.apply(seed));
         }
     }

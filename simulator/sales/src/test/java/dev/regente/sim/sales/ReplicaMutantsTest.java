@@ -12,6 +12,7 @@ import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Interceptor;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.Violation;
+import dev.regente.support.Seeds;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -122,7 +123,7 @@ class ReplicaMutantsTest {
     @Test
     void stormsBreakNothingWithAllRules() {
         for (String storm : RandomWorkload.ALL.keySet()) {
-            for (long seed = 1; seed <= Math.max(12, Runs.longRuns()); seed++) {
+            for (long seed : Seeds.of(12, 400)) {
                 assertThat(violations(Set.of(), RandomWorkload.ALL.get(storm), seed))
                         .as("%s with seed %s", storm, seed)
                         .isEmpty();

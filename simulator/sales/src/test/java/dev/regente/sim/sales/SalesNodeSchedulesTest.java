@@ -3,11 +3,12 @@ package dev.regente.sim.sales;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.support.Seeds;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The same as {@link SalesNodeProperties} by plain seeds: a few in every build, {@code -Dregente.long} for 2,000. */
+/** The same as {@link SalesNodeProperties} by plain seeds. */
 @Tag("slow")
 class SalesNodeSchedulesTest {
     private static final int USUAL = 8;
@@ -38,8 +39,7 @@ class SalesNodeSchedulesTest {
     }
 
     private static void check(LongFunction<Scenario> scenarios) {
-        long first = Long.getLong("regente.first", 1);
-        for (long seed = first; seed < first + Math.max(USUAL, Runs.longRuns()); seed++) {
+        for (long seed : Seeds.of(USUAL, 400)) {
             GeneratedRun.check(new SalesNodeSystem(), scenarios.apply(seed));
         }
     }

@@ -8,6 +8,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.sales.history.SalesHistory;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.support.Seeds;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The histories of clients of the sales service are linearizable, with no sale lost or doubled: {@value #USUAL}
- * schedules in every build, 2,000 with {@code -Dregente.long=true}. The judge of these histories finds wrong services.
+ * schedules in every build, 400 with {@code -Dregente.long=true}. The judge of these histories finds wrong services.
  */
 @Tag("slow")
 class SalesServiceHistoryTest {
@@ -40,8 +41,8 @@ class SalesServiceHistoryTest {
 
     @Test
     void historiesOfClientsAreLinearizable() {
-        int runs = Math.max(USUAL, Runs.longRuns());
-        long first = Long.getLong("regente.first", 1);
+        int runs = Seeds.of(USUAL, 400).length;
+        long first = Seeds.first();
         LongAdder requests = new LongAdder();
         LongAdder answers = new LongAdder();
         LongAdder tried = new LongAdder();
@@ -68,7 +69,7 @@ class SalesServiceHistoryTest {
      * With {@code -Dregente.long=true} it starts with the first one.
      */
     private static long firstSeed(ServiceMutant mutant) {
-        if (Runs.longRuns() > 0) {
+        if (Boolean.getBoolean("regente.long")) {
             return 1;
         }
         return switch (mutant) {

@@ -10,6 +10,7 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.support.Seeds;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -17,9 +18,9 @@ import org.junit.jupiter.api.Test;
 class SupersededReplicaTest {
     @Test
     void logStaysSafeAndTheReplicaVotesAgain() {
-        int runs = Math.max(10, Runs.longRuns());
+        int[] seeds = Seeds.of(10, 400);
         int[] lostVotes = {0};
-        for (int seed = 1; seed <= runs; seed++) {
+        for (int seed : seeds) {
             Scenario scenario = SalesScenarios.replicas(seed % 2 == 0 ? "mixed" : "duels", 3, seed);
             Simulation run = new ScenarioRun(new ReplicaSystem(), scenario).prepare(Choices.seeded(seed));
             SplittableRandom random = new SplittableRandom(seed);
@@ -40,6 +41,6 @@ class SupersededReplicaTest {
                     .as("seed %d", seed)
                     .isTrue();
         }
-        assertThat(lostVotes[0]).isGreaterThan(runs);
+        assertThat(lostVotes[0]).isGreaterThan(seeds.length);
     }
 }

@@ -2,6 +2,7 @@ package dev.regente.sim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.support.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ class LeasesAcrossRestartsTest extends CommandTest {
     })
     void sweep(String name, String without, int status) throws IOException {
         String algorithms = name.equals("database") ? "database" : "bully,ring";
-        String seeds = Boolean.getBoolean("regente.long") ? "1..1000" : "1..60";
+        String seeds = seedsFor(status);
 
         int result = sim(
                 "sweep",
@@ -79,7 +80,7 @@ class LeasesAcrossRestartsTest extends CommandTest {
                 "--vary=cluster.algorithm=bully,ring",
                 "--vary=cluster.settings.restart-lease=" + lease,
                 "--vary=cluster.without=" + without,
-                "--seeds=" + (Boolean.getBoolean("regente.long") ? "1..1000" : "1..60"),
+                "--seeds=" + seedsFor(status),
                 "--out=" + folder);
 
         assertThat(result).as("%s%s", out, err).isEqualTo(status);
@@ -111,5 +112,11 @@ class LeasesAcrossRestartsTest extends CommandTest {
 
         assertThat(result).as("%s%s", out, err).isEqualTo(status);
         assertThat(out.toString()).contains(verdict);
+    }
+
+    /** A sweep that must find a violation keeps the seeds that are known to find it. */
+    private static String seedsFor(int status) {
+        int[] seeds = Seeds.of(60, 200);
+        return status == 0 ? seeds[0] + ".." + seeds[seeds.length - 1] : "1..60";
     }
 }

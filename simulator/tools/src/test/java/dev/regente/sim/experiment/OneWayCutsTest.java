@@ -2,6 +2,7 @@ package dev.regente.sim.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.support.Seeds;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,7 +12,7 @@ class OneWayCutsTest {
     @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})
     void oneWayCutCausesAtMostOneChangeOfLeader(String algorithm, String safety) {
         for (String cut : OneWayCuts.listCuts()) {
-            for (long seed = 1; seed <= (Boolean.getBoolean("regente.long") ? 10 : 1); seed++) {
+            for (long seed : Seeds.of(1, 5)) {
                 OneWayCuts.Effect effect = OneWayCuts.measureEffectOfCut(algorithm, safety, cut, seed);
                 assertThat(effect.changes()).as(cut + ", seed " + seed).isLessThanOrEqualTo(1);
                 assertThat(effect.settledMillis()).as(cut + ", seed " + seed).isLessThan(9_000);

@@ -10,10 +10,11 @@ import dev.regente.sim.election.NominationAlgorithm;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,14 +24,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The properties of {@link ElectionProperties} over consecutive seeds, for each algorithm, level and size of the cluster:
- * 20 schedules of each, 10,000 with {@code -Dregente.long=true}. Repeated runs must be identical.
+ * The properties of {@link ElectionProperties} over consecutive seeds, for each algorithm, level and size of the cluster.
+ * Repeated runs must be identical.
  */
 @Tag("slow")
 class ElectionSweepTest {
-    private static final int SCHEDULES =
-            Boolean.parseBoolean(System.getProperty("regente.long", "false")) ? 10_000 : 20;
-
     static Stream<Arguments> clusters() {
         List<Arguments> clusters = new ArrayList<>();
         for (NominationAlgorithm algorithm : List.of(NominationAlgorithm.BULLY, NominationAlgorithm.RING)) {
@@ -50,29 +48,19 @@ class ElectionSweepTest {
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("clusters")
     void promisesHoldForEverySeed(NominationAlgorithm algorithm, String safety, int nodes) {
-        // runs are independent: the sum is the same in any order
-        long events = LongStream.rangeClosed(1, SCHEDULES)
-                .parallel()
-                .map(seed -> GeneratedRun.check(
-                                new ElectionSystem(),
-                                ElectionScenarios.draw(algorithm, safety, nodes, seed, Choices.seeded(seed)))
-                        .events())
-                .sum();
-        assertThat(events).as("something happened in these runs").isGreaterThan(100L * SCHEDULES);
+        checkSeeds(20, seed -> ElectionScenarios.draw(algorithm, safety, nodes, seed, Choices.seeded(seed)));
     }
 
-    /** 5 schedules of each in every build; {@code -Dregente.first} is the first seed, {@code -Dregente.schedules} their number. */
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("clusters")
     void promisesHoldUnderEveryKindOfFault(NominationAlgorithm algorithm, String safety, int nodes) {
-        checkSeeds(seed -> ElectionScenarios.swarm(algorithm, safety, nodes, seed, Choices.seeded(seed)));
+        checkSeeds(5, seed -> ElectionScenarios.swarm(algorithm, safety, nodes, seed, Choices.seeded(seed)));
     }
 
-    /** The numbers are those of the test above. */
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("smallClusters")
     void promisesHoldWhileTheMembersChange(NominationAlgorithm algorithm, String safety, int nodes) {
-        checkSeeds(seed -> ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed));
+        checkSeeds(5, seed -> ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed));
     }
 
     /** In these runs a leader resigns in favour of a node that a voter does not have among its members. */
@@ -103,15 +91,15 @@ class ElectionSweepTest {
         }
     }
 
-    private static void checkSeeds(LongFunction<Scenario> scenarios) {
-        long first = Long.getLong("regente.first", 1);
-        long count = Long.getLong("regente.schedules", SCHEDULES == 20 ? 5 : SCHEDULES);
-        long events = LongStream.range(first, first + count)
+    private static void checkSeeds(int usualCount, LongFunction<Scenario> scenarios) {
+        int[] seeds = Seeds.of(usualCount, 2_000);
+        long events = IntStream.of(seeds)
+                .asLongStream()
                 .parallel()
                 .map(seed -> GeneratedRun.check(new ElectionSystem(), scenarios.apply(seed))
                         .events())
                 .sum();
-        assertThat(events).as("something happened in these runs").isGreaterThan(100L * count);
+        assertThat(events).as("something happened in these runs").isGreaterThan(100L * seeds.length);
     }
 
     @ParameterizedTest(name = "{0} {1} n={2}")

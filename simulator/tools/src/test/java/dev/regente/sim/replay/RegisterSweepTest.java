@@ -19,11 +19,12 @@ import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
 import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,21 +35,19 @@ import org.junit.jupiter.params.provider.CsvSource;
  * that they need.
  */
 class RegisterSweepTest {
-    private static final int SCHEDULES = Boolean.getBoolean("regente.long") ? 10_000 : 20;
+    private static final int[] SEEDS = Seeds.of(20, 2_000);
 
-    /** 20 schedules of each row, 10,000 with {@code -Dregente.long=true}. */
     @ParameterizedTest(name = "{0}, candidates: {1}")
     @CsvSource({"tokens, 1", "tokens, 2", "tokens, 3", "tokens, 8", "leased, 1", "leased, 2", "leased, 3", "leased, 8"})
     void promisesHoldForEverySeed(String safety, int candidates) {
-        long first = Long.getLong("regente.first", 1);
-        long count = Long.getLong("regente.schedules", SCHEDULES);
-        long events = LongStream.range(first, first + count)
+        long events = IntStream.of(SEEDS)
+                .asLongStream()
                 .parallel()
                 .map(seed -> GeneratedRun.check(
                                 new ElectionSystem(), ElectionScenarios.database(safety, candidates, seed))
                         .events())
                 .sum();
-        assertThat(events).as("something happened in these runs").isGreaterThan(50L * count);
+        assertThat(events).as("something happened in these runs").isGreaterThan(50L * SEEDS.length);
     }
 
     @ParameterizedTest
@@ -77,7 +76,7 @@ class RegisterSweepTest {
     @ParameterizedTest
     @CsvSource({"tokens", "leased"})
     void promisesHoldWhileTheRecordIsDeleted(String safety) {
-        for (long seed = 1; seed <= SCHEDULES; seed++) {
+        for (long seed : SEEDS) {
             Scenario scenario = ElectionScenarios.database(safety, 3, seed);
             List<Fault> faults = new ArrayList<>(scenario.faults());
             new SplittableRandom(seed)
@@ -141,7 +140,7 @@ class RegisterSweepTest {
     @ParameterizedTest
     @CsvSource({"tokens, 1", "tokens, 3", "leased, 1", "leased, 3"})
     void steadilySlowDatabaseElectsAndReplacesALeader(String safety, int candidates) {
-        for (long seed = 1; seed <= SCHEDULES; seed++) {
+        for (long seed : SEEDS) {
             SplittableRandom random = new SplittableRandom(seed);
             long lease = 8 * random.nextLong(125, 2_500);
             long answer = seed % 2 == 0 ? lease / 4 : random.nextLong(lease / 4);

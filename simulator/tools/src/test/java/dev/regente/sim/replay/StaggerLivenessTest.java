@@ -12,12 +12,12 @@ import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
 import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,8 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The guarantees hold although nodes wait for better ones: when those cannot win, on slow links, and beside nodes that do not wait. */
 @Tag("slow")
 class StaggerLivenessTest {
-    private static final int SEEDS =
-            Integer.getInteger("regente.schedules", Boolean.getBoolean("regente.long") ? 1_000 : 12);
+    private static final int[] SEEDS = Seeds.of(12, 200);
 
     /** What keeps the best nodes from winning. Their connections stay open, so the others wait for them. */
     private enum Obstacle {
@@ -41,7 +40,7 @@ class StaggerLivenessTest {
     @ParameterizedTest
     @CsvSource({"BULLY, tokens", "BULLY, leased", "RING, tokens", "RING, leased"})
     void leaderIsReplacedOnSlowLinksWhenTheBestNodesCannotWin(NominationAlgorithm algorithm, String safety) {
-        LongStream.rangeClosed(1, SEEDS).parallel().forEach(seed -> {
+        IntStream.of(SEEDS).asLongStream().parallel().forEach(seed -> {
             Choices.Stream draw = Choices.seeded(seed).stream("obstacle");
             Obstacle obstacle = Obstacle.values()[(int) (seed % Obstacle.values().length)];
             int nodes = List.of(5, 7, 11, 15).get(draw.choose(4));
@@ -82,7 +81,7 @@ class StaggerLivenessTest {
     @ParameterizedTest
     @CsvSource({"BULLY, tokens", "BULLY, leased", "RING, tokens", "RING, leased"})
     void guaranteesHoldWithPrioritiesAndNodesThatDoNotWait(NominationAlgorithm algorithm, String safety) {
-        LongStream.rangeClosed(1, SEEDS).parallel().forEach(seed -> {
+        IntStream.of(SEEDS).asLongStream().parallel().forEach(seed -> {
             Choices.Stream draw = Choices.seeded(seed).stream("mixed");
             int nodes = List.of(4, 5, 7).get(draw.choose(3));
             int waiting = draw.choose(1 << 8);

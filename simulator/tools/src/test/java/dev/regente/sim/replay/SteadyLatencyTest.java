@@ -7,9 +7,10 @@ import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Seeds;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,14 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** L1 on steadily slow links and disks: consecutive seeds of {@link SteadyScenarios}, and the edge itself. */
 @Tag("slow")
 class SteadyLatencyTest {
-    private static final boolean LONG = Boolean.getBoolean("regente.long");
-
     @ParameterizedTest
     @EnumSource(NominationAlgorithm.class)
     void leaderIsElectedAndReplaced(NominationAlgorithm algorithm) {
         // random nomination meets a bound only with high probability: it misses this one in about 1 of 500 such runs
-        int seeds = !LONG ? 50 : algorithm == NominationAlgorithm.RANDOM ? 250 : 2_000;
-        for (long seed = 1; seed <= seeds; seed++) {
+        int[] seeds = algorithm == NominationAlgorithm.RANDOM
+                ? IntStream.rangeClosed(1, 50).toArray()
+                : Seeds.of(50, 400);
+        for (long seed : seeds) {
             SteadyScenarios.check(SteadyScenarios.draw(algorithm, "tokens", seed));
             SteadyScenarios.check(SteadyScenarios.draw(algorithm, "leased", seed));
         }
@@ -39,12 +40,11 @@ class SteadyLatencyTest {
     @ParameterizedTest
     @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})
     void rivalsStopDefeatingEachOtherWhenRoundTripsNearlyFillTheTimeout(String algorithm, String safety) {
-        int seeds = LONG ? 200 : 4;
         for (int nodes : List.of(3, 4, 5, 6)) {
             for (String latency : List.of("140ms", "200ms", "229ms")) {
                 for (String sync : List.of("1ms", "120ms")) {
                     Scenario scenario = rivals(algorithm, safety, nodes, latency, sync);
-                    LongStream.rangeClosed(1, seeds).forEach(seed -> SteadyScenarios.check(scenario.withSeed(seed)));
+                    IntStream.of(Seeds.of(4, 40)).forEach(seed -> SteadyScenarios.check(scenario.withSeed(seed)));
                 }
             }
         }

@@ -1,0 +1,33 @@
+package dev.regente.support;
+
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+
+/**
+ * The consecutive seeds of a sweep. They start at 1, and with {@code -Dregente.long=true} at a random number, which is printed.
+ * {@code -Dregente.first} sets the first seed, and {@code -Dregente.schedules} their number. {@code .ci/sweeps} runs each class that
+ * uses this one.
+ */
+public final class Seeds {
+    private static final boolean LONG = Boolean.getBoolean("regente.long");
+    private static final int FIRST = Integer.getInteger(
+            "regente.first", LONG ? ThreadLocalRandom.current().nextInt(1, 1 << 30) : 1);
+
+    static {
+        if (LONG) {
+            System.out.println("To repeat these sweeps, add -Dregente.first=" + FIRST);
+        }
+    }
+
+    private Seeds() {}
+
+    public static int first() {
+        return FIRST;
+    }
+
+    /** Returns the seeds, given how many an ordinary build and a long sweep use. */
+    public static int[] of(int usualCount, int longCount) {
+        return IntStream.range(FIRST, FIRST + Integer.getInteger("regente.schedules", LONG ? longCount : usualCount))
+                .toArray();
+    }
+}
