@@ -58,6 +58,10 @@
             <configuration>
               <!-- tests see what is not exported -->
               <useModulePath>false</useModulePath>
+              <compilerArgs combine.children="append">
+                <!-- Eclipse and VS Code let tests use only what the module reads. H2's data source needs java.naming. -->
+                <arg>--limit-modules=java.sql,java.management,jdk.httpserver,jdk.jfr,java.naming</arg>
+              </compilerArgs>
             </configuration>
           </execution>
         </executions>

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The viewer has an English and a Portuguese sentence for every explanation of a kernel. */
 class ExplanationWordsTest {
-    private static final Path HOME = Path.of(System.getProperty("regente.home"));
+    private static final Path HOME = Path.of(System.getProperty("regente.home", ".."));
     private static final Pattern EXPLAINED =
             Pattern.compile("(?:Explanation\\s*\\.of|\\bexplain)\\(\\s*\"([a-z-]*[a-z])\"");
     private static final Pattern SENTENCE = Pattern.compile("\"([a-z-]+)\": \\[\"[^\"]+\", \"[^\"]+\"]");

@@ -63,7 +63,7 @@ class JdbcRegisterIT {
 
     @Test
     void manualHasTheStatementsOfTheTables() throws Exception {
-        String page = Files.readString(Path.of(System.getProperty("regente.home"), "docs/reference/sql.md"));
+        String page = Files.readString(Path.of(System.getProperty("regente.home", ".."), "docs/reference/sql.md"));
         List<String> statements =
                 new ArrayList<>(JdbcRegister.of(database.source()).tableDefinitions());
         statements.add(JdbcGuard.of("orders").tableDefinition());

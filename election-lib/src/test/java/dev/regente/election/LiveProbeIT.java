@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.observe.Counters;
 import dev.regente.election.observe.ElectionHttp;
+import dev.regente.support.HttpAnswer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -43,8 +41,7 @@ class LiveProbeIT {
 
     private String live() throws Exception {
         URI uri = URI.create("http://127.0.0.1:" + http.address().getPort() + "/live");
-        HttpResponse<String> answer = HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+        HttpAnswer answer = HttpAnswer.get(uri);
         return answer.statusCode() + " " + answer.body().strip();
     }
 

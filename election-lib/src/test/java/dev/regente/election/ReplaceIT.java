@@ -8,11 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.observe.Counters;
 import dev.regente.election.observe.ElectionHttp;
 import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.support.HttpAnswer;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -185,8 +183,7 @@ class ReplaceIT {
 
     private static String get(ElectionHttp http, String path) throws Exception {
         URI uri = URI.create("http://127.0.0.1:" + http.address().getPort() + "/" + path);
-        HttpResponse<String> answer = HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+        HttpAnswer answer = HttpAnswer.get(uri);
         return answer.statusCode() + " " + answer.body();
     }
 

@@ -28,7 +28,7 @@ class RefusalTextsTest {
     private static final Pattern FIELDS = Pattern.compile("(?:InvalidInput|\\.either)\\(\\s*\"([A-Za-z-]+)\"");
 
     private static Set<String> reasons() throws IOException {
-        Path sources = Path.of(System.getProperty("regente.home")).resolve("sales-server/src/main/java");
+        Path sources = Path.of(System.getProperty("regente.home", "..")).resolve("sales-server/src/main/java");
         Set<String> found = new TreeSet<>();
         try (Stream<Path> files = Files.walk(sources)) {
             for (Path file :

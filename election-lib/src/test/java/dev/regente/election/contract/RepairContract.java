@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** The statements that the manual gives to operators: for an election that has forgotten the tokens of a guard, and for a new key. */
 abstract class RepairContract {
-    private static final Path PAGES = Path.of(System.getProperty("regente.home"), "docs/library");
+    private static final Path PAGES = Path.of(System.getProperty("regente.home", ".."), "docs/library");
     /** The guard's token, which the page uses as its example. */
     private static final long HIGHEST = 1000;
 

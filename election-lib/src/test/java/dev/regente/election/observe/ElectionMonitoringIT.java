@@ -9,18 +9,17 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.SingleNode;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.support.HttpAnswer;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.management.MBeanServer;
@@ -59,17 +58,12 @@ class ElectionMonitoringIT {
         election.close();
     }
 
-    private static HttpResponse<String> call(ElectionHttp http, String method, String path) throws Exception {
+    private static HttpAnswer call(ElectionHttp http, String method, String path) throws Exception {
         URI uri = URI.create("http://127.0.0.1:" + http.address().getPort() + path);
-        return HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(uri)
-                                .method(method, HttpRequest.BodyPublishers.noBody())
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+        return HttpAnswer.send(method, uri, Map.of(), "");
     }
 
-    private static HttpResponse<String> get(ElectionHttp http, String path) throws Exception {
+    private static HttpAnswer get(ElectionHttp http, String path) throws Exception {
         return call(http, "GET", path);
     }
 
@@ -86,9 +80,8 @@ class ElectionMonitoringIT {
             assertThat(get(http, "/token").body()).isEqualTo("1\n");
             assertThat(get(http, "/explain").body())
                     .startsWith("{\"key\":\"leads\",\"details\":{\"token\":\"1\",\"remainingMillis\":");
-            HttpResponse<String> metrics = get(http, "/metrics");
-            assertThat(metrics.headers().firstValue("Content-Type"))
-                    .hasValue("text/plain; version=0.0.4; charset=utf-8");
+            HttpAnswer metrics = get(http, "/metrics");
+            assertThat(metrics.contentType()).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
             assertThat(metrics.body())
                     .contains(
                             "regente_is_leader{cluster=\"orders\",node=\"1\"} 1\n",
@@ -99,7 +92,7 @@ class ElectionMonitoringIT {
             assertThat(get(http, "/").statusCode()).isEqualTo(404);
             assertThat(get(http, "/live/x").statusCode()).isEqualTo(404);
             assertThat(call(http, "POST", "/live").statusCode()).isEqualTo(405);
-            HttpResponse<String> head = call(http, "HEAD", "/leader");
+            HttpAnswer head = call(http, "HEAD", "/leader");
             assertThat(head.statusCode()).isEqualTo(200);
             assertThat(head.body()).isEmpty();
 

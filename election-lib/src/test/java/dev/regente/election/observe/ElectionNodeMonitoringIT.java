@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionNode;
 import dev.regente.election.SingleNode;
+import dev.regente.support.HttpAnswer;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
@@ -39,10 +37,9 @@ class ElectionNodeMonitoringIT {
         node.close();
     }
 
-    private static HttpResponse<String> get(ElectionHttp http, String path) throws Exception {
+    private static HttpAnswer get(ElectionHttp http, String path) throws Exception {
         URI uri = URI.create("http://127.0.0.1:" + http.address().getPort() + path);
-        return HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+        return HttpAnswer.get(uri);
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** All refusals of the example servers and all texts of their clients exist in Portuguese and in English. */
 class RefusalTextsTest {
-    private static final Path EXAMPLES = Path.of(System.getProperty("regente.home"), "examples");
+    private static final Path EXAMPLES = Path.of(System.getProperty("regente.home", ".."), "examples");
 
     private static List<Path> files(String ending) throws IOException {
         try (Stream<Path> files = Files.walk(EXAMPLES)) {

@@ -258,7 +258,7 @@ public final class Access {
     // ---- the table in the documents
 
     static Path page() {
-        return Path.of(System.getProperty("regente.home")).resolve("docs").resolve("reference/routes.md");
+        return Path.of(System.getProperty("regente.home", "..")).resolve("docs").resolve("reference/routes.md");
     }
 
     static String table(Map<String, List<String>> access) {

@@ -28,8 +28,9 @@ class DashboardIT {
     private Path dir;
 
     private static String document(String name) throws IOException {
-        return Files.readString(
-                Path.of(System.getProperty("regente.home")).resolve("docs").resolve(name));
+        return Files.readString(Path.of(System.getProperty("regente.home", ".."))
+                .resolve("docs")
+                .resolve(name));
     }
 
     private static Set<String> metricNames(String text) {

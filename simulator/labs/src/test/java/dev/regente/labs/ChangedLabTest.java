@@ -17,7 +17,7 @@ import picocli.CommandLine;
 /** The labs' page tells teachers how to change a lab so that public solutions fail. */
 @Tag("slow")
 class ChangedLabTest {
-    private static final Path RING = Path.of(System.getProperty("regente.home"), "docs/labs/ring");
+    private static final Path RING = Path.of(System.getProperty("regente.home", "../.."), "docs/labs/ring");
 
     private static int points(Lab lab, String source) throws Exception {
         LabTestRunner judge = new LabTestRunner(

@@ -17,7 +17,8 @@ import java.util.List;
 
 /** The labs of the course with their reference solutions, and variants of them. */
 final class Course {
-    private static final Path LABS = Path.of(System.getProperty("regente.home")).resolve("docs/labs");
+    private static final Path LABS =
+            Path.of(System.getProperty("regente.home", "../..")).resolve("docs/labs");
 
     private Course() {}
 

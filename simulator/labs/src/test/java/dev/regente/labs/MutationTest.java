@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class MutationTest {
     private static final LocalizedTexts WORDS = new LocalizedTexts(false);
-    private static final Path HOME = Path.of(System.getProperty("regente.home"));
+    private static final Path HOME = Path.of(System.getProperty("regente.home", "../.."));
 
     static List<String> labs() {
         return Course.labs().stream()

@@ -28,8 +28,8 @@ class PackageOrderTest {
             "submission",
             "grading");
 
-    private static final Path SOURCES =
-            Path.of(System.getProperty("regente.home")).resolve("simulator/labs/src/main/java/dev/regente/labs");
+    private static final Path SOURCES = Path.of(System.getProperty("regente.home", "../.."))
+            .resolve("simulator/labs/src/main/java/dev/regente/labs");
 
     /** Matches a qualified name outside a string, and captures its subpackage or its class in the root package. */
     private static final Pattern REFERENCE = Pattern.compile("(?<!\")dev\\.regente\\.labs\\.(\\w+)");

@@ -48,7 +48,7 @@ class PythonLabsIT {
     }
 
     private static String reference(String lab) throws IOException {
-        return Files.readString(Path.of(System.getProperty("regente.home"))
+        return Files.readString(Path.of(System.getProperty("regente.home", "../.."))
                 .resolve("simulator/labs/src/test/resources/" + lab + "/"
                         + PythonSource.fileNameOf(Course.lab(lab).kernel())));
     }

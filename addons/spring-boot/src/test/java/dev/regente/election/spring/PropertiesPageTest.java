@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the table of properties in {@code docs/library/spring-operations.md} with the metadata, which the compiler writes for editors. */
 class PropertiesPageTest {
-    private static final Path PAGE = Path.of(System.getProperty("regente.home"), "docs/library/spring-operations.md");
+    private static final Path PAGE =
+            Path.of(System.getProperty("regente.home", "../.."), "docs/library/spring-operations.md");
     private static final String END = "<!-- end of the generated part -->";
 
     private static String table() throws Exception {

@@ -30,7 +30,7 @@ import picocli.CommandLine;
 @Tag("slow")
 class ClusterFilesTest {
     private static final Path FOLDER =
-            Path.of(System.getProperty("regente.home", "..")).resolve("docs/cluster");
+            Path.of(System.getProperty("regente.home", "../..")).resolve("docs/cluster");
 
     @TempDir
     Path folder;

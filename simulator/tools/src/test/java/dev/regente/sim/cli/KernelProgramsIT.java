@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands of {@code sim} work on kernels in Python and JavaScript. */
 class KernelProgramsIT extends CommandTest {
-    private static final Path HOME = Path.of(System.getProperty("regente.home"));
+    private static final Path HOME = Path.of(System.getProperty("regente.home", "../.."));
     private static final String GOSSIP =
             HOME.resolve("simulator/tools/src/test/resources/kernels/gossip.py").toString();
     private static final String BULLY = "bully=node \"" + HOME.resolve("docs/simulator/bully.mjs") + "\"";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class OwnKernelPageTest extends CommandTest {
     private static final Path PAGE =
-            Path.of(System.getProperty("regente.home", "..")).resolve("docs/simulator/own-kernel.md");
+            Path.of(System.getProperty("regente.home", "../..")).resolve("docs/simulator/own-kernel.md");
 
     @TempDir
     Path folder;

@@ -18,7 +18,7 @@ import org.w3c.dom.Document;
 /** Tests the round-by-round text and figures of {@code sim run}. */
 class RoundOptionsTest extends CommandTest {
     private static final Path DOCS =
-            Path.of(System.getProperty("regente.home", "..")).resolve("docs");
+            Path.of(System.getProperty("regente.home", "../..")).resolve("docs");
 
     @TempDir
     Path folder;

@@ -46,7 +46,7 @@ class RunPrinterTest extends CommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "README.pt-BR.md"})
     void scenarioOfTheReadmePrintsWhatItShows(String page) throws Exception {
-        String text = Files.readString(Path.of(System.getProperty("regente.home"), page));
+        String text = Files.readString(Path.of(System.getProperty("regente.home", "../.."), page));
         List<String> blocks = Pattern.compile("(?s)```yaml\n(.*?)```.*?sim run split.yaml[^\n]*\n(.*?)```")
                 .matcher(text)
                 .results()

@@ -35,7 +35,9 @@ class ScenarioSchemaTest {
     }
 
     private static Path path(String name) {
-        return Path.of(System.getProperty("regente.home", "..")).resolve("docs").resolve(name);
+        return Path.of(System.getProperty("regente.home", "../.."))
+                .resolve("docs")
+                .resolve(name);
     }
 
     /** {@code -Dregente.renew=true} writes the file again. */

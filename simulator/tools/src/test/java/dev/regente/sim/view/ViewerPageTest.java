@@ -42,8 +42,8 @@ class ViewerPageTest {
     @Test
     void savedStateIsShownUnderTheNamesOfTheProgram() throws IOException {
         StringBuilder library = new StringBuilder();
-        try (Stream<Path> files =
-                Files.walk(Path.of(System.getProperty("regente.home", "..")).resolve("election-lib/src/main/java"))) {
+        try (Stream<Path> files = Files.walk(
+                Path.of(System.getProperty("regente.home", "../..")).resolve("election-lib/src/main/java"))) {
             for (Path file :
                     files.filter(each -> each.toString().endsWith(".java")).toList()) {
                 library.append(Files.readString(file));

@@ -1,4 +1,4 @@
-package dev.regente.election;
+package dev.regente.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,7 @@ import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
+import dev.regente.election.Election;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.ModuleDescriptor;
@@ -44,9 +45,8 @@ import org.junit.jupiter.api.Test;
  * -Dregente.api.rewrite=true} rewrites the file; look at the difference before you commit it.
  */
 class PublicApiTest {
-    private static final Path HOME = Path.of(System.getProperty("regente.home"));
-    private static final Path GOLDEN = HOME.resolve("docs/api.txt");
-    private static final Path MODULE = HOME.resolve("election-lib");
+    private static final Path GOLDEN = Checkout.ROOT.resolve("docs/api.txt");
+    private static final Path MODULE = Checkout.ROOT.resolve("election-lib");
 
     @Test
     void publicApiEqualsApiFile() throws Exception {
@@ -61,7 +61,7 @@ class PublicApiTest {
             Files.write(GOLDEN, lines);
         }
         assertThat(Files.readAllLines(GOLDEN))
-                .as("docs/api.txt; if the change is meant: mvn -pl election-lib -am test -Dtest=PublicApiTest"
+                .as("docs/api.txt; if the change is meant: mvn -pl cli -am test -Dtest=PublicApiTest"
                         + " -Dsurefire.failIfNoSpecifiedTests=false"
                         + " -Dregente.api.rewrite=true")
                 .isEqualTo(lines);
