@@ -13,7 +13,6 @@
   <name>Regente sales server</name>
 
   <properties>
-    <regente.forks.quick>2</regente.forks.quick>
     <regente.forks.thorough>4</regente.forks.thorough>
     <regente.order>reversealphabetical</regente.order>
   </properties>

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the dependency rules of all modules. They allow the same code to run in a server, the simulator and the
  * explorer.
  */
+@Tag("slow")
 class ArchitectureTest {
     /** These deal with operating systems and not with elections, so the servers need no copies of their own. */
     private static final DescribedPredicate<JavaClass> FILE_TOOLS =

@@ -13,9 +13,11 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The viewer has an English and a Portuguese sentence for every explanation of a kernel. */
+@Tag("slow")
 class ExplanationWordsTest {
     private static final Path HOME = Path.of(System.getProperty("regente.home", ".."));
     private static final Pattern EXPLAINED =

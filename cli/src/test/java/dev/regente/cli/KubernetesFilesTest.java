@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine;
 
 /** The manifests in docs/cluster and in pages: each node gets its own keys alone, and no container more rights than it needs. */
+@Tag("slow")
 class KubernetesFilesTest {
     private static final Path FOLDER =
             Path.of(System.getProperty("regente.home", "..")).resolve("docs/cluster");

@@ -38,12 +38,14 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the public API of this library with {@code docs/api.txt}, and checks that it has Javadoc. {@code
  * -Dregente.api.rewrite=true} rewrites the file; look at the difference before you commit it.
  */
+@Tag("slow")
 class PublicApiTest {
     private static final Path GOLDEN = Checkout.ROOT.resolve("docs/api.txt");
     private static final Path MODULE = Checkout.ROOT.resolve("election-lib");

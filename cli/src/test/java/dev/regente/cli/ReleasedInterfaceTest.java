@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * {@code release/baseline} name them; a line that ends in {@code !} is a required argument.
  * {@code -Dregente.released.rewrite=true} writes the lists again, for a release only.
  */
+@Tag("slow")
 class ReleasedInterfaceTest {
     private static final String REQUIRED = "!";
     private static final Pattern IMPORT = Pattern.compile("import (dev\\.regente\\.[\\w.]+);");

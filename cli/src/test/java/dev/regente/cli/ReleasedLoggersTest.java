@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Operators configure loggers by name, so a class that is renamed or moved keeps the name of its logger.
  * {@code -Dregente.released.rewrite=true} writes the list again, for a release only.
  */
+@Tag("slow")
 class ReleasedLoggersTest {
     private static final Pattern LOGGER =
             Pattern.compile("(?:Log\\.of|getLogger)\\(\\s*(?:(\\w+)\\.class|\"([\\w.]+)\")");

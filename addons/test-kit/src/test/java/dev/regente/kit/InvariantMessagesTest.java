@@ -16,8 +16,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class InvariantMessagesTest {
     private static final FaultScenario SCENARIO =
             FaultScenarios.ofNodes(3).lasting(Duration.ofSeconds(1)).draw(1);

@@ -10,10 +10,12 @@ import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lost acknowledgements do not multiply the messages of a classic ring without bound. */
+@Tag("slow")
 class RingCopiesTest {
 
     /** Node 1 hears nobody, so its elections never return, and no other node gets an acknowledgement from its successor. */

@@ -7,9 +7,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the packages of the sales server's HTTP layer depend on each other in one direction only. */
+@Tag("slow")
 class HttpLayersTest {
     private static final String HTTP = "dev.regente.sales.http";
 

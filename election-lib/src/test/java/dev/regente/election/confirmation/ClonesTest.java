@@ -8,6 +8,7 @@ import dev.regente.support.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,6 +91,7 @@ class ClonesTest {
     }
 
     @Test
+    @Tag("slow")
     void randomClonesRepeatNoTokenAndLockNobodyOut() {
         int returns = 0;
         for (int seed : SEEDS) {

@@ -11,11 +11,13 @@ import java.sql.Statement;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Runs the statements for databases that tests cannot start in the compatibility modes of H2. This checks their syntax
  * and results, not how the real databases lock.
  */
+@Tag("slow")
 class JdbcGuardDialectTest {
     /** MySQL with {@code useAffectedRows=true}: the driver counts only the rows that changed. */
     @Nested

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ class EarlySlotsTest {
         "memory, 24, 100 150 170 190",
         "memory, 24, 0"
     })
+    @Tag("slow")
     void eachHourRunsOnceAlthoughClockWasAhead(String kind, long hoursAhead, String wrong) {
         JobCluster nodes = new JobCluster(Duration.ofHours(1), store(kind));
         List<Long> ahead = List.of(wrong.split(" ")).stream().map(Long::valueOf).toList();

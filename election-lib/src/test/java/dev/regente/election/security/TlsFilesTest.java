@@ -19,9 +19,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class TlsFilesTest {
     private static final NodeId N1 = NodeId.of(1);
     private static final Duration DAY = Duration.ofDays(1);

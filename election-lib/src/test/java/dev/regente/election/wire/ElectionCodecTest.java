@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ElectionCodecTest {
@@ -168,6 +169,7 @@ class ElectionCodecTest {
     }
 
     @Test
+    @Tag("slow")
     void randomBytesAreRejectedOrEncodedToSameBytes() {
         Random random = new Random(42);
         int understood = 0;

@@ -32,6 +32,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.From;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
@@ -41,6 +42,7 @@ import net.jqwik.api.statistics.Statistics;
  * A patient, a stranger who knows the patient's name and CPF, and the staff send requests in any order. The stranger never sees
  * or changes what the patient booked or the reception gave to the patient, and the patient always has a way to it.
  */
+@Tag("slow")
 class AccessProperties {
     private static final String CPF = "99900000001";
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2023-12-17T12:00:00Z"), ZoneOffset.UTC);

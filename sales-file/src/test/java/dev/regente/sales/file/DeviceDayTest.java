@@ -19,11 +19,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Times in UTC get the shop's day, and still match the sales that were imported under the day of a device. */
+@Tag("slow")
 class DeviceDayTest {
     private static final ZoneId SHOP = ZoneId.of("America/Sao_Paulo");
 

@@ -14,12 +14,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Small files that would cost much memory or time. Without its limit, each fills the heap, runs for hours, or gives another result. */
+@Tag("slow")
 class LimitsTest {
     private static final String LONG = "<si><t>" + "x".repeat(30_000) + "</t></si>";
     private static final String SHARED = "<c t='s'><v>0</v></c>";

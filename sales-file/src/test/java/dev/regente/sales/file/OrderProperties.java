@@ -16,9 +16,11 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 
 /** Exports with a line for each item of an order, with refunds and statuses. */
+@Tag("slow")
 class OrderProperties {
     private static final String SEED = "11";
 

@@ -33,11 +33,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.statistics.Statistics;
 
 /** The content of the database depends neither on how the log is split into batches nor on restarts. */
+@Tag("slow")
 class ApplyOnceProperties {
     private static final LocalDate DAY = LocalDate.of(2026, 1, 10);
 

@@ -10,11 +10,13 @@ import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.scenario.Proposition;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In a Portuguese lab, the reasons for failed runs are in Portuguese. */
+@Tag("slow")
 class ReasonTranslatorTest {
     /** Every English sentence of the program has one of these words, which do not exist in Portuguese. */
     private static final Pattern ENGLISH = Pattern.compile(

@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded runs of a job on three nodes, with crashes, pauses, lost messages, wrong clocks and a move into a group. */
+@Tag("slow")
 class JobSimulationTest {
     private static final int MOVES = 600;
 

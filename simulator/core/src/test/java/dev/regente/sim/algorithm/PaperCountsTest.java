@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -211,6 +212,7 @@ class PaperCountsTest {
     /** The i-th wave to reach a node is the largest so far with probability 1/i, so a node joins H(n) on average. */
     @ParameterizedTest
     @MethodSource("topologies")
+    @Tag("slow")
     void nodesJoinAHarmonicNumberOfWaves(Topology topology) {
         int n = 16;
         double harmonic = IntStream.rangeClosed(1, n).mapToDouble(i -> 1.0 / i).sum();

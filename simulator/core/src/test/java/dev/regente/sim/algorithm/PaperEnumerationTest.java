@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
  * (five with {@code -Dregente.long=true}) with every set of starters, and larger random rings with arbitrary ids, crashed nodes and
  * random delays.
  */
+@Tag("slow")
 class PaperEnumerationTest {
     private static final int LARGEST = Boolean.getBoolean("regente.long") ? 5 : 4;
 

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DeterminismTest {
@@ -27,6 +28,7 @@ class DeterminismTest {
     }
 
     @Test
+    @Tag("slow")
     void runsAreEqualForTheSameSeedOnly() {
         Set<Fingerprint> seen = new HashSet<>();
         for (long seed = 0; seed < 500; seed++) {

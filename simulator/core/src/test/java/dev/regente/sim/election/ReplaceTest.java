@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests rule R13 for the replacement of a lost disk. */
@@ -277,6 +278,7 @@ class ReplaceTest {
 
     /** Two disks are lost and replaced during elections and link failures: no term gets a second holder. */
     @Test
+    @Tag("slow")
     void replacementUnderRandomFaultsForgetsNoTerm() {
         for (int seed = 1; seed <= 40; seed++) {
             SplittableRandom random = new SplittableRandom(seed);

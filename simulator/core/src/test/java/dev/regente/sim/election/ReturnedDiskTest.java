@@ -19,11 +19,13 @@ import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rule R13 for a disk that was restored from an older copy. */
+@Tag("slow")
 class ReturnedDiskTest {
     private static final long MS = 1_000_000L;
     private static final long S = 1_000 * MS;

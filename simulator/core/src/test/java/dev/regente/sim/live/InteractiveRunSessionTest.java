@@ -9,9 +9,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sim.run.RunFile;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the JSON requests with which a web page controls an interactive run. */
+@Tag("slow")
 class InteractiveRunSessionTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String YAML = "name: \"small \\u00e9\"\nuntil: 9s\ncluster: { algorithm: bully, nodes: 3 }\n";

@@ -16,6 +16,7 @@ import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Oracles as failure detectors in place of timeouts, used by Bully and the ring. */
@@ -50,6 +51,7 @@ class DetectorTest {
     }
 
     @Test
+    @Tag("slow")
     void perfectDetectorPreventsTwoLeadersWhenNodesAreSlow() {
         int mistaken = 0;
         for (long seed = 0; seed < 60; seed++) {

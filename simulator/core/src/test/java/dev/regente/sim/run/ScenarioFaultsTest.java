@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,6 +188,7 @@ class ScenarioFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void randomFaultsEndInTimeAndASwarmOmitsSomeKinds() {
         Set<String> kinds = new TreeSet<>();
         int leftOut = 0;

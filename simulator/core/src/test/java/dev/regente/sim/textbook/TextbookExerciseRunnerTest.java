@@ -10,6 +10,7 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -161,6 +162,7 @@ class TextbookExerciseRunnerTest {
             ring, ids: [0,1,2,3], starters: [0,2]         | {at: 500us, crash: 0}  | ELECTION goes round for ever, because its starter, 0, has crashed
             chang-roberts, ids: [1,8,2,3], starters: [1]  | {at: 1500us, crash: 8} | ELECTION goes round for ever, because its candidate, 8, has crashed
             """)
+    @Tag("slow")
     void endlessElectionIsExplainedAndHasNoTurnaroundWheneverTheRunEnds(
             String cluster, String faults, String sentence) {
         for (long millis : new long[] {7, 8, 9, 10, 11, 30, 31, 32, 33, 34, 5_000}) {

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Runs every command of {@code docs/start/first-counterexample.md} and checks every line of output that the page shows. */
+@Tag("slow")
 class FirstCounterexampleTest {
     private static final Path DOCS = Path.of("..", "..", "docs", "start");
     private static final Pattern BLOCK = Pattern.compile("```(yaml|console)\n(.*?)```", Pattern.DOTALL);

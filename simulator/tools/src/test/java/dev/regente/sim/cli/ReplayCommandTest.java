@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ReplayCommandTest extends CommandTest {
     private static final String SPLIT_BRAIN = """
         name: split brain

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.w3c.dom.Document;
 
 /** Tests the round-by-round text and figures of {@code sim run}. */
+@Tag("slow")
 class RoundOptionsTest extends CommandTest {
     private static final Path DOCS =
             Path.of(System.getProperty("regente.home", "../..")).resolve("docs");

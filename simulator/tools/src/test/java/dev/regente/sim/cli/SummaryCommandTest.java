@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SummaryCommandTest extends CommandTest {
     private static final String ROWS = """
         {"i":0,"point":{"network.loss":"0%"},"seed":0,"held":true,"electionMessages":{"sent":10},"agreedAtMillis":null}

@@ -3,9 +3,11 @@ package dev.regente.sim.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.experiment.FlappingExperiment.LeaderChangeCounts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A principal that crashes and restarts again and again for ten minutes; see docs/benchmarks/simulation.md. */
+@Tag("slow")
 class FlappingTest {
     private static final String LEASED = "cluster.safety=leased";
     private static final String TOKENS = "cluster.safety=tokens";

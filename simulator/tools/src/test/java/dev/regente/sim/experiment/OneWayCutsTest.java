@@ -3,10 +3,12 @@ package dev.regente.sim.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.support.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A link that works in only one direction causes at most one change of leader, and the cluster settles. */
+@Tag("slow")
 class OneWayCutsTest {
     @ParameterizedTest
     @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})

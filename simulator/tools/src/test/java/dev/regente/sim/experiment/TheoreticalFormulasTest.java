@@ -3,9 +3,11 @@ package dev.regente.sim.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The formulas give the numbers of the literature, and the simulator gives the numbers of the formulas. */
+@Tag("slow")
 class TheoreticalFormulasTest {
     @Test
     void meanOfChangRobertsMatchesLiterature() {

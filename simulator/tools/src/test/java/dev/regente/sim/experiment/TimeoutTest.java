@@ -8,10 +8,12 @@ import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Heartbeats and their answers must fit into the timeout; see docs/benchmarks/simulation.md. */
+@Tag("slow")
 class TimeoutTest {
     private static final long MS = 1_000_000;
 

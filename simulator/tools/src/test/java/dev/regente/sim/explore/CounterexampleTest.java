@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A {@link Counterexample} has all steps that lead to a finding, with their effects. */
+@Tag("slow")
 class CounterexampleTest {
     private static final String BROKEN = "terms=3 ticks=3 asks=2 slow-disk=0 without=ended-lead-stays-ended";
 

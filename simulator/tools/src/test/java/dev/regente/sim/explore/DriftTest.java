@@ -10,12 +10,14 @@ import dev.regente.sim.explore.kernel.SystemState;
 import dev.regente.sim.explore.search.ExplorationStrategy;
 import dev.regente.sim.explore.search.SearchResult;
 import dev.regente.sim.explore.search.ViolationPath;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clocks that run fast or slow, chosen for each node in each jump. The kernel assumes a drift of at most 10,000 ppm. */
+@Tag("slow")
 class DriftTest {
     private static final String BOUNDS = "terms=2 ticks=2 timers=4 slow-disk=0 network=multiset without=pre-check";
 

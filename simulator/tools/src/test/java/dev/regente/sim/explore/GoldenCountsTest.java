@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The numbers that TLC gives for the TLA+ specification: generated, distinct, depth. */
+@Tag("slow")
 class GoldenCountsTest {
     private static void assertCounts(Model<Long> ring, int threads, long generated, long distinct, int depth) {
         SearchResult<Long> result = Searches.all(ring, Searches.LIMITS.withThreads(threads));
@@ -30,7 +31,6 @@ class GoldenCountsTest {
     @ParameterizedTest
     @CsvSource({"7, 1, 1385875, 333161, 36", "8, 1, 15292587, 3095363, 45", "8, 2, 15292587, 3095363, 45"})
     @EnabledIfSystemProperty(named = "regente.long", matches = "true")
-    @Tag("slow")
     void countsOfLargerRingsEqualThoseOfTlc(int nodes, int threads, long generated, long distinct, int depth) {
         assertCounts(PackedRingModel.withAscendingIds(nodes), threads, generated, distinct, depth);
     }

@@ -8,10 +8,12 @@ import dev.regente.sim.explore.search.RandomWalkSearch;
 import dev.regente.sim.explore.search.SearchLimits;
 import dev.regente.sim.explore.search.SearchResult;
 import dev.regente.sim.explore.system.PackedRingModel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A search that reaches a limit reports it, and its partial result is correct. */
+@Tag("slow")
 class LimitsTest {
     private static final int MIB = 1 << 20;
     private static final SearchLimits STANDARD = SearchLimits.defaults().withThreads(2);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestFactory;
  * classic} are safe at {@code tokens} and {@code leased}. A numbered schedule has its number, such as {@code B1}, in the first
  * line of its file.
  */
+@Tag("slow")
 class BundledScenariosTest {
     private static final Set<String> LIBRARY = Set.of("bully", "ring");
 

@@ -16,10 +16,12 @@ import java.util.Optional;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.statistics.Statistics;
 
+@Tag("slow")
 class FaultSchedulesProperties {
     private static final FaultSchedules.Limits WILD = new FaultSchedules.Limits(8, 3_000_000_000L, true, true);
     private static final long CALM = 1_000_000_000L;

@@ -12,6 +12,7 @@ import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -122,6 +123,7 @@ class InitialLeaderTest {
     }
 
     @Test
+    @Tag("slow")
     void promisesHoldUnderFaultsWithAnInitialLeader() {
         for (int seed = 0; seed < 60; seed++) {
             Scenario base = Scenario.of("started agreed", "election")

@@ -14,9 +14,11 @@ import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Manual steps in a live run: they can be undone, branched and saved, and a replay repeats them to the last bit. */
+@Tag("slow")
 class LiveRunTest {
     private static InteractiveRun live(long fromNanos) throws IOException {
         return new InteractiveRun(

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests elections that a database confirms: safety under every kind of fault, and the time and number of statements
  * that they need.
  */
+@Tag("slow")
 class RegisterSweepTest {
     private static final int[] SEEDS = Seeds.of(20, 2_000);
 

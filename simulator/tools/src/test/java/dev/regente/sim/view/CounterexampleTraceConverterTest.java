@@ -15,10 +15,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The trace of a counterexample has each of its steps. */
+@Tag("slow")
 class CounterexampleTraceConverterTest {
     private static Counterexample findCounterexample(String bounds) {
         KernelModel model = Searches.election("bully", "leased", bounds);

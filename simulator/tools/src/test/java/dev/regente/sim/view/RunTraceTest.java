@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The trace has every event of a run, with correct causes, and does not change the run. */
+@Tag("slow")
 class RunTraceTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

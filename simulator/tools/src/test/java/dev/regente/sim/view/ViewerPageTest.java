@@ -13,9 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that text from a trace cannot inject markup or scripts into the page. */
+@Tag("slow")
 class ViewerPageTest {
     private static final String EVIL = "</script><script>alert(1)</script> @TRACE@ & \"'";
 

@@ -8,8 +8,10 @@ import dev.regente.sim.replay.FailingRuns;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class FailureProbabilityCurveTest {
     private static FailureProbabilityCurve.Result curve(String name, int points, int runs) {
         FailingRuns.Failing failing = FailingRuns.named(name);
