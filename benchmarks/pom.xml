@@ -13,6 +13,10 @@
   <name>Regente benchmarks</name>
   <description>The commands regente bench and regente sim bench</description>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.regente</groupId>

@@ -13,6 +13,7 @@
   <name>Regente command line</name>
 
   <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <regente.forks.quick>2</regente.forks.quick>
     <regente.forks.thorough>4</regente.forks.thorough>
     <regente.order>reversealphabetical</regente.order>

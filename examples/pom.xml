@@ -13,6 +13,7 @@
   <name>Regente examples: cash machine, e-mail, clinic</name>
 
   <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <regente.forks.thorough>3</regente.forks.thorough>
   </properties>
 

@@ -12,6 +12,10 @@
   <artifactId>sales-client</artifactId>
   <name>Regente sales client</name>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.regente</groupId>

@@ -12,6 +12,10 @@
   <artifactId>sales-file</artifactId>
   <name>Regente sales files</name>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>de.siegmar</groupId>

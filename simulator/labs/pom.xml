@@ -14,6 +14,10 @@
   <name>Regente labs</name>
   <description>Assignments that grade themselves</description>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.regente</groupId>

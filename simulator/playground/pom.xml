@@ -15,6 +15,7 @@
   <description>The simulator's core as JavaScript; the launcher builds it when it is first asked for</description>
 
   <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <teavm.version>0.16.0</teavm.version>
     <engine>${project.build.outputDirectory}/dev/regente/sim/playground/engine.js</engine>
   </properties>

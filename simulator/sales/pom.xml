@@ -13,6 +13,10 @@
   <artifactId>simulator-sales</artifactId>
   <name>Regente sales system under simulation</name>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.regente</groupId>

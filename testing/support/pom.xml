@@ -14,6 +14,10 @@
   <name>Regente support for tests</name>
   <description>Only tests use it; it is not published</description>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
