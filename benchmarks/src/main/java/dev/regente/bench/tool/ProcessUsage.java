@@ -1,11 +1,16 @@
 package dev.regente.bench.tool;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -34,6 +39,7 @@ public record ProcessUsage(long atNanos, Duration cpu, long residentKib, long th
     public static ProcessUsage of(ProcessHandle process) {
         Duration cpu = process.info()
                 .totalCpuDuration()
+                .or(() -> askPs(process))
                 .orElseThrow(() -> new IllegalStateException("cannot read the CPU time of process " + process.pid()
                         + ": it has exited, or the system does not report it"));
         long now = System.nanoTime();
@@ -45,6 +51,22 @@ public record ProcessUsage(long atNanos, Duration cpu, long residentKib, long th
                 readProcField(status, "VmRSS:"),
                 readProcField(status, "Threads:"),
                 readProcField(io, "wchar:"));
+    }
+
+    /** On macOS, Java knows the processor time only of its own process. */
+    private static Optional<Duration> askPs(ProcessHandle process) {
+        ProcessBuilder ps = new ProcessBuilder("ps", "-o", "time=", "-p", Long.toString(process.pid()));
+        try (InputStream output = ps.start().getInputStream()) {
+            return parseTime(new String(output.readAllBytes(), StandardCharsets.US_ASCII));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Parses a time of {@code ps}: hours, minutes and seconds, or on macOS minutes and seconds with a fraction. */
+    static Optional<Duration> parseTime(String text) {
+        Matcher time = Pattern.compile("(?:(\\d+):)?(\\d+):(\\d+(?:[.,]\\d+)?)").matcher(text.strip());
+        return time.matches() ? Optional.of(Duration.parse(time.replaceFirst("PT0$1H$2M$3S"))) : Optional.empty();
     }
 
     /** Returns the mean usage between two measurements. Both lists must have the same processes in the same order. */
