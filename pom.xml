@@ -269,6 +269,12 @@
         </exclusions>
       </dependency>
       <dependency>
+        <!-- otherwise a dependency of the tests chooses the version in the archives, and their lists name another -->
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>3.20.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.eclipse.jetty</groupId>
         <artifactId>jetty-server</artifactId>
         <version>${jetty.version}</version>

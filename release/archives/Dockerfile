@@ -2,7 +2,7 @@
 FROM eclipse-temurin:21-jre
 RUN useradd --system --uid 10001 --create-home regente \
     && install -d -o regente -m 700 /var/lib/regente
-ADD target/regente-*.tar.gz /opt/
+ADD target/regente-0.8.0-SNAPSHOT.tar.gz /opt/
 RUN mv /opt/regente-* /opt/regente
 USER regente
 # Makes the class data archives that halve each later start.

@@ -14,7 +14,7 @@
       <directory>target</directory>
       <outputDirectory/>
       <includes>
-        <include>regente-*.cdx.json</include>
+        <include>regente-${project.version}.cdx.json</include>
       </includes>
     </fileSet>
     <fileSet>

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -68,6 +72,30 @@ class ArchiveIT {
                         .skip(1)
                         .filter(line -> !line.equals("..."))
                         .toList());
+    }
+
+    /** The text of the Apache License is in LICENSE, and the public domain needs none. */
+    @Test
+    void everyLibraryIsListedAndHasTheTextOfItsLicence() throws Exception {
+        Matcher library = Pattern.compile("(.*) \\(([\\w.]+):(\\S+):(\\S+) - ")
+                .matcher(Files.readString(archive.resolve("THIRD-PARTY.txt")));
+        String notice = Files.readString(archive.resolve("NOTICE"));
+        List<Path> listed = new ArrayList<>();
+        while (library.find()) {
+            Path file = archive.resolve("lib/" + library.group(3) + "-" + library.group(4) + ".jar");
+            listed.add(file);
+            if (!library.group(1).matches(".*(Apache|CC0).*") && !notice.contains("(" + library.group(2) + ")")) {
+                try (ZipFile jar = new ZipFile(file.toFile())) {
+                    assertThat(jar.stream().anyMatch(entry -> entry.getName().contains("LICENSE")))
+                            .as("a licence in %s", file)
+                            .isTrue();
+                }
+            }
+        }
+        try (Stream<Path> jars = Files.list(archive.resolve("lib"))) {
+            assertThat(jars.filter(jar -> !jar.toString().matches(".*-(SNAPSHOT|" + Site.VERSION + ")[.]jar")))
+                    .containsExactlyInAnyOrderElementsOf(listed);
+        }
     }
 
     /** Maven prints a stack trace for each file that it fetches without a checksum. */
