@@ -174,7 +174,7 @@ public final class RunTraceWriter implements Checker {
         writeHeaderOnce();
         writeNewViolations(outcome.violations(), violations, false);
         writeNewViolations(outcome.findings(), findings, true);
-        write(new JsonLine()
+        JsonLine summary = new JsonLine()
                 .with("end", outcome.virtualNanos())
                 .with("events", events)
                 .with("complete", events <= MAX_EVENTS)
@@ -186,7 +186,15 @@ public final class RunTraceWriter implements Checker {
                                 .map(each -> new JsonLine()
                                         .withWholeText("text", each.text())
                                         .with("held", each.held()))
-                                .toList()));
+                                .toList());
+        if (!outcome.unchecked().isEmpty()) {
+            summary.with(
+                    "unchecked",
+                    outcome.unchecked().stream()
+                            .map(text -> new JsonLine().withWholeText("text", text))
+                            .toList());
+        }
+        write(summary);
     }
 
     private JsonLine toJson(Occurrence o, World world) {

@@ -286,6 +286,19 @@ class PlaygroundIT extends PlaygroundFixture {
     }
 
     @Test
+    void challengeWithACheckThatDoesNotRunIsNeverDone() {
+        open(page());
+        browser.executeScript("playground.page.open({yaml: arguments[0], whole: true})", """
+                until: 3s
+                cluster: { algorithm: bully, safety: classic, nodes: 3 }
+                expect: { always: [terms-bounded], sometimes: [crashed(1)] }
+                """);
+        browser.awaitText("#tries", "NOT CHECKED: always terms-bounded");
+        showAt("1000");
+        assertThat(resultOf("change('kill', [{do: 'crash', what: 1}])")).isEqualTo("NOT CHECKED: always terms-bounded");
+    }
+
+    @Test
     void keysAreIgnoredUntilThePageHasLoaded() {
         browser.runBeforeEachPage("const post = Worker.prototype.postMessage, held = [];"
                 + "Worker.prototype.postMessage = function (message) { held.push(() => post.call(this, message)); window.isHeld = true };"

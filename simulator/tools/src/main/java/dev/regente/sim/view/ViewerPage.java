@@ -9,6 +9,8 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -43,6 +45,9 @@ public final class ViewerPage implements AutoCloseable {
             "probe.js",
             "viewer.js");
     private static final int LINE = 960;
+
+    /** Each failed property test writes a page, and minifying would take half of the time. */
+    private static final Map<String, String> MINIFIED = new ConcurrentHashMap<>();
 
     private final ByteArrayOutputStream packed = new ByteArrayOutputStream(1 << 16);
     private final Writer lines;
@@ -119,11 +124,14 @@ public final class ViewerPage implements AutoCloseable {
     }
 
     /**
-     * Reads a script, and removes its indentation, empty lines and documentation comments. That makes it about a
-     * seventh smaller.
+     * Reads a script, and removes its indentation, empty lines and comments. That makes it about a seventh smaller. Two
+     * slashes between spaces always begin a comment, so no string of a script may contain them.
      */
     static String readMinifiedScript(String name) {
-        return readResource(name).replaceAll("(?ms)^ */\\*\\*.*?\\*/$", "").replaceAll("(?m)^\\s+", "");
+        return MINIFIED.computeIfAbsent(name, script -> readResource(script)
+                .replaceAll("(?ms)^ */\\*\\*.*?\\*/$", "")
+                .replaceAll(" // .*", "")
+                .replaceAll("(?m)^\\s+", ""));
     }
 
     @Override

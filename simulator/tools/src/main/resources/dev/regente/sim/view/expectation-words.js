@@ -63,6 +63,11 @@ const ExpectationWords = {
     return not ? Words.either(ExpectationWords.not, [said]) : said;
   },
 
+  /** Lists the expectations that nothing checked, given the last line of a trace; empty if there are none. */
+  unchecked(end) {
+    return end?.unchecked ? Words.either(["NOT CHECKED: {0}", "NÃO VERIFICADO: {0}"], [end.unchecked.map(each => each.text).join("; ")]) : "";
+  },
+
   /** Says what is wrong if the expectation with this text of the simulator is not met. */
   missed(text) {
     for (const [form, ...words] of ExpectationWords.forms) {

@@ -239,7 +239,7 @@ class Playground {
     const caption = this.story.findLast(each => each.time <= time);
     this.write("says", says);
     this.write("why", Captions.why(this.story, film, time));
-    this.write("tries", this.suggestion(nodes, leaders));
+    this.write("tries", ExpectationWords.unchecked(film.result) || this.suggestion(nodes, leaders)); // such a challenge is never done
     if (caption !== this.current) {
       this.current = caption;
       this.$("story").querySelectorAll("button").forEach((button, i) => {

@@ -10,6 +10,7 @@ import dev.regente.election.observe.TraceLog;
 import dev.regente.page.Browser;
 import dev.regente.sim.cli.SimCommand;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -520,5 +521,21 @@ class ViewerIT {
         browser.evaluate(
                 "[...document.querySelectorAll('#state button')].find(each => each.textContent === 'n70').click()");
         assertThat(browser.readText("#state")).contains("n70 after event", "own");
+    }
+
+    @Test
+    void expectationThatNothingCheckedDoesNotLookMet() throws URISyntaxException {
+        Path recording =
+                Path.of(getClass().getResource("/released/0.7/unchecked.run").toURI());
+        Path html = folder.resolve("unchecked.html");
+        assertThat(SimCommand.createCommandLine().execute("replay", recording.toString(), "--html=" + html))
+                .isZero();
+        show(html.toUri().toString());
+        assertThat(browser.readText("header"))
+                .contains("NOT CHECKED: always terms-bounded")
+                .doesNotContain("as expected");
+        browser.saveScreenshot("unchecked");
+        browser.click("#language");
+        browser.awaitText("header", "NÃO VERIFICADO: always terms-bounded");
     }
 }
