@@ -16,7 +16,9 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
@@ -25,6 +27,9 @@ import java.util.zip.CRC32;
  * {@linkplain dev.regente.sim.sweep sweep} does not mix results from different builds.
  */
 final class CodeChecksum {
+    /** A JVM keeps running the code that it has loaded, so the same places are read only once. */
+    private static final Map<List<Path>, String> CHECKSUMS = new ConcurrentHashMap<>();
+
     private CodeChecksum() {}
 
     /**
@@ -43,6 +48,10 @@ final class CodeChecksum {
                 places.add(findCodeLocation(part.kernel().getClass()));
             }
         }
+        return CHECKSUMS.computeIfAbsent(List.copyOf(places), CodeChecksum::readAndSum);
+    }
+
+    private static String readAndSum(List<Path> places) {
         CRC32 sum = new CRC32();
         try {
             for (Path place : places) {
