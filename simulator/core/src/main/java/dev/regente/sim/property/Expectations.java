@@ -11,7 +11,9 @@ import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -86,6 +88,7 @@ public final class Expectations implements Checker {
     private final boolean legacy;
     private final List<Expectation> all = new ArrayList<>();
     private final List<Expectation> watched = new ArrayList<>();
+    private final Map<String, DeadlineExplainer> explainers = new TreeMap<>();
     private final Set<String> names = new TreeSet<>();
 
     /**
@@ -111,6 +114,9 @@ public final class Expectations implements Checker {
                         saysClusterWorks(each.what())
                                 ? new Recovers(each, scenario.cluster().initialLeader() != null)
                                 : new Eventually(each)));
+        for (Expect.Eventually each : goals.eventually()) {
+            explainers.put(each.toString(), new DeadlineExplainer(each, propositions, view, lastFaultEnd));
+        }
         goals.leadsTo().forEach(each -> add(new LeadsTo(each)));
         goals.leaderAt()
                 .forEach(each -> all.add(new HoldsAtTime(each.toString(), each.atNanos(), world -> {
@@ -118,8 +124,8 @@ public final class Expectations implements Checker {
                     return each.node() == null ? leaders.isEmpty() : leaders.equals(List.of(each.node()));
                 })));
         goals.holdsAt()
-                .forEach(each -> all.add(new HoldsAtTime(
-                        each.toString(), each.atNanos(), world -> propositions.holds(each.what(), world))));
+                .forEach(each ->
+                        all.add(new HoldsAtTime(each.toString(), each.atNanos(), world -> holds(each.what(), world))));
     }
 
     /** Returns whether the property says that the cluster works. Up to release 0.7, none was treated that way. */
@@ -139,6 +145,11 @@ public final class Expectations implements Checker {
     /** Returns the names of the properties that must always hold. */
     public Set<String> invariantNames() {
         return names;
+    }
+
+    /** Collects what {@link #explain} needs. Call this before the {@link LeaderView} is added to the simulation. */
+    public void watchDeadlines(Simulation simulation) {
+        explainers.values().forEach(simulation::watch);
     }
 
     /** Schedules the checks of those expectations that apply at a fixed time, such as "node 3 leads at 5 s". */
@@ -180,8 +191,26 @@ public final class Expectations implements Checker {
         return results;
     }
 
+    /** Returns why each {@code eventually} among the results is not met, by the text of the expectation. */
+    public Map<String, List<String>> explain(List<Result> results, World world) {
+        Map<String, List<String>> reasons = new TreeMap<>();
+        for (Result result : results) {
+            if (!result.held() && explainers.containsKey(result.text())) {
+                reasons.put(result.text(), explainers.get(result.text()).explain(world));
+            }
+        }
+        return reasons;
+    }
+
+    private boolean holds(Proposition what, World world) {
+        if (!legacy && what.name().equals("elected") && propositions.isInitialLeaderStarting()) {
+            return what.negated();
+        }
+        return propositions.holds(what, world);
+    }
+
     private boolean isTrue(Proposition what, World world) {
-        return propositions.canEvaluate(what, world) && propositions.holds(what, world);
+        return propositions.canEvaluate(what, world) && holds(what, world);
     }
 
     private final class Always extends Expectation {
@@ -194,7 +223,7 @@ public final class Expectations implements Checker {
 
         @Override
         void check(World world) {
-            if (propositions.canEvaluate(what, world) && !propositions.holds(what, world)) {
+            if (propositions.canEvaluate(what, world) && !holds(what, world)) {
                 held = false;
                 if (!what.isCheck()) { // otherwise a checker has already reported it, with more detail
                     world.violation(what.toString(), null, "must always hold");
@@ -205,7 +234,7 @@ public final class Expectations implements Checker {
         @Override
         boolean isMetAtEnd(World world) {
             // A lease can run out, and a late write can arrive, after the last event.
-            return legacy || !propositions.canEvaluate(what, world) || propositions.holds(what, world);
+            return legacy || !propositions.canEvaluate(what, world) || holds(what, world);
         }
     }
 
@@ -271,8 +300,7 @@ public final class Expectations implements Checker {
         @Override
         boolean isMetAtEnd(World world) {
             long faultEnd = lastFaultEnd.getAsLong();
-            return reachedAfter == faultEnd
-                    || (untilNanos >= faultEnd && !late && propositions.holds(goal.what(), world));
+            return reachedAfter == faultEnd || (untilNanos >= faultEnd && !late && holds(goal.what(), world));
         }
 
         @Override
@@ -315,7 +343,7 @@ public final class Expectations implements Checker {
             }
             long faultEnd = lastFaultEnd.getAsLong();
             long deadline = faultEnd + goal.withinNanos();
-            boolean isTrue = propositions.holds(goal.what(), world);
+            boolean isTrue = holds(goal.what(), world);
             late = world.now() > deadline;
             if (!late) {
                 trueAtDeadline = propositions.willHold(goal.what(), world, deadline);
@@ -334,7 +362,7 @@ public final class Expectations implements Checker {
             }
             return world.now() > faultEnd + goal.withinNanos()
                     ? trueAtDeadline
-                    : world.now() >= faultEnd && propositions.holds(goal.what(), world);
+                    : world.now() >= faultEnd && holds(goal.what(), world);
         }
 
         @Override

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 /**
  * Tracks which nodes consider themselves leader, and which leader each node follows. It uses only the notifications,
  * such as {@code Elected}, that each node's election {@linkplain Kernel kernel} publishes, so it works with every
- * algorithm. It must observe each event before all other checkers.
+ * algorithm. It must observe each event before the checkers that ask for its result.
  */
 public final class LeaderView implements Checker {
     /** The name of the kernel that runs the election on each node. */
@@ -133,7 +133,7 @@ public final class LeaderView implements Checker {
         }
     }
 
-    private boolean isInitialLeader(NodeId leader, long nanos) {
+    boolean isInitialLeader(NodeId leader, long nanos) {
         return nanos == 0 && leader.equals(initialLeader);
     }
 
@@ -169,6 +169,11 @@ public final class LeaderView implements Checker {
         if (leader != null) {
             followers.merge(leader, 1, (a, b) -> a + b);
         }
+    }
+
+    /** Returns whether the node is up and runs an election, which a simulated database does not. */
+    boolean takesPart(NodeId node) {
+        return views.containsKey(node);
     }
 
     /** Returns the leader that the given node follows, or null if the node is down or follows no leader. */

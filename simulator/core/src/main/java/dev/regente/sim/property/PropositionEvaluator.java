@@ -86,6 +86,13 @@ public final class PropositionEvaluator implements Checker {
         return !view.areNodesStillStarting(world) || what.isCheck() || ABOUT_EVENTS.contains(what.name());
     }
 
+    /** Returns whether the last event belongs to the start of the initial leader, which has won no election. */
+    boolean isInitialLeaderStarting() {
+        return lastEvent != null
+                && lastEvent.node() != null
+                && view.isInitialLeader(lastEvent.node(), lastEvent.atNanos());
+    }
+
     private boolean evaluate(Proposition what, World world, long nanos) {
         return switch (what.name()) {
             case "leads" -> view.leads(what.node(0), world, nanos);

@@ -40,6 +40,7 @@ import java.util.function.Supplier;
 public final class ScenarioRun {
     static final String REGISTER = "register";
     private static final String UNCHECKED = "unchecked";
+    private static final String REASONS = "reasons";
     private static final long EVENTS_PER_NODE_AND_SECOND = 10_000;
     private final SystemUnderTest system;
     private final Scenario scenario;
@@ -97,6 +98,13 @@ public final class ScenarioRun {
         public List<String> unchecked() {
             return report.get(UNCHECKED) instanceof List<?> texts
                     ? texts.stream().map(String::valueOf).toList()
+                    : List.of();
+        }
+
+        /** Returns the lines that explain an unmet {@code eventually}; none for any other result. */
+        public List<String> explain(Expectations.Result result) {
+            return report.get(REASONS) instanceof Map<?, ?> all && all.get(result.text()) instanceof List<?> lines
+                    ? lines.stream().map(String::valueOf).toList()
                     : List.of();
         }
 
@@ -233,6 +241,11 @@ public final class ScenarioRun {
         if (!unchecked.isEmpty()) {
             report.put(UNCHECKED, unchecked);
         }
+        List<Expectations.Result> results = run.listResults();
+        Map<String, List<String>> reasons = run.expectations.explain(results, simulation);
+        if (!reasons.isEmpty()) {
+            report.put(REASONS, reasons);
+        }
         if (run.register != null) {
             report.putAll(run.register.buildReport(simulation));
         }
@@ -246,7 +259,7 @@ public final class ScenarioRun {
                 simulation.traffic(),
                 purposes,
                 report,
-                run.listResults(),
+                results,
                 simulation.violations().isEmpty()
                         ? run.scheduledFaults.findMissedFaults(scenario.untilNanos())
                         : List.of(),
@@ -349,6 +362,7 @@ public final class ScenarioRun {
             register = scenario.workload().app().equals(REGISTER)
                     ? new RegisterWorkload(simulation, view, propositions, scenario)
                     : null;
+            expectations.watchDeadlines(simulation);
             simulation.watch(view).watch(failOver).watch(propositions).watch(assumptions);
             majorityLeader = new MajorityLeaderMetrics(scenario, systemRun, view, scheduledFaults::lastFaultStartNanos);
             simulation.watch(majorityLeader);

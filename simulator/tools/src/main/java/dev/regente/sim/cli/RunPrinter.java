@@ -84,7 +84,10 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
                         print.accept("did not happen: " + missed.fault().text() + "; " + missed.why()));
         printFindings(outcome.findings(), print);
         outcome.violations().forEach(violation -> print.accept("VIOLATED: " + violation));
-        printExpectations(outcome.expectations(), print);
+        for (Expectations.Result each : outcome.expectations()) {
+            print.accept(formatResult(each));
+            outcome.explain(each).forEach(line -> out.println("  " + translate(labels.relabelText(line))));
+        }
         printUnchecked(outcome.scenario(), outcome.unchecked(), print);
         if (outcome.held()) {
             out.println(translate(outcome.unchecked().isEmpty() ? "all held" : "what was checked held")
@@ -131,8 +134,8 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
         }
     }
 
-    static void printExpectations(List<Expectations.Result> expectations, Consumer<String> print) {
-        expectations.forEach(each -> print.accept((each.held() ? "as expected: " : "NOT AS EXPECTED: ") + each.text()));
+    static String formatResult(Expectations.Result result) {
+        return (result.held() ? "as expected: " : "NOT AS EXPECTED: ") + result.text();
     }
 
     /**

@@ -38,7 +38,6 @@ final class RunTimeline implements Checker {
     // When each node's lease expires, measured on that node's own clock.
     private final Map<NodeId, Long> leases = new TreeMap<>();
     private List<List<NodeId>> groups;
-    private int running;
     private int voters;
     private int omitted;
 
@@ -56,6 +55,7 @@ final class RunTimeline implements Checker {
         switch (o.kind()) {
             case CRASHED -> {
                 leaders.remove(o.node());
+                leases.remove(o.node());
                 addLine(o, formatNode(o.node()) + " crashes");
                 updatePartitions(o, world);
             }
@@ -67,8 +67,7 @@ final class RunTimeline implements Checker {
             }
             case PAUSED -> addLine(o, formatNode(o.node()) + " is paused");
             case RESUMED -> {
-                String leading =
-                        isActiveLeader(o, o.node(), world) ? " and leads" + describeOtherLeaders(o, world) : "";
+                String leading = isActiveLeader(o.node(), world) ? " and leads" + describeOtherLeaders(o, world) : "";
                 addLine(o, formatNode(o.node()) + " resumes" + leading);
             }
             case NETWORK -> updatePartitions(o, world);
@@ -85,27 +84,39 @@ final class RunTimeline implements Checker {
         }
     }
 
+    /** A paused node neither reports that its lease has expired, nor helps to form a majority. */
+    @Override
+    public void atEnd(World world) {
+        leaders.removeIf(node -> hasLeaseExpired(node, world));
+        if (groups != null) {
+            groups.forEach(group -> group.removeIf(world::isPaused));
+        }
+    }
+
     private void onNotice(Occurrence o, Notice notice, World world) {
         if (notice instanceof ElectionNotice.LeadUntil until) {
             leases.put(o.node(), until.untilNanos());
         } else if (notice instanceof ElectionNotice.Elected && leaders.add(o.node())) {
             addLine(o, formatNode(o.node()) + " leads" + describeOtherLeaders(o, world));
         } else if (notice instanceof ElectionNotice.Revoked && leaders.remove(o.node())) {
+            leases.remove(o.node());
             addLine(o, formatNode(o.node()) + " steps down");
         }
     }
 
     /** Returns true if the node is a leader and can act as one: it is not paused, and its lease has not expired. */
-    private boolean isActiveLeader(Occurrence o, NodeId node, World world) {
+    private boolean isActiveLeader(NodeId node, World world) {
+        return leaders.contains(node) && !world.isPaused(node) && !hasLeaseExpired(node, world);
+    }
+
+    private boolean hasLeaseExpired(NodeId node, World world) {
         Long until = leases.get(node);
-        return leaders.contains(node)
-                && !world.isPaused(node)
-                && (until == null || until >= world.localNanos(node, o.atNanos()));
+        return until != null && until < world.localNanos(node, world.now());
     }
 
     private String describeOtherLeaders(Occurrence o, World world) {
         List<String> others = leaders.stream()
-                .filter(each -> !each.equals(o.node()) && isActiveLeader(o, each, world))
+                .filter(each -> !each.equals(o.node()) && isActiveLeader(each, world))
                 .map(this::formatNode)
                 .toList();
         return others.isEmpty() ? "" : ", at the same time as " + String.join(" and ", others);
@@ -131,7 +142,6 @@ final class RunTimeline implements Checker {
         List<NodeId> rest =
                 new ArrayList<>(world.nodes().stream().filter(world::isUp).toList());
         voters = world.nodes().size();
-        running = rest.size();
         List<List<NodeId>> now = new ArrayList<>();
         while (!rest.isEmpty()) {
             List<NodeId> group = new ArrayList<>(List.of(rest.remove(0)));
@@ -188,14 +198,23 @@ final class RunTimeline implements Checker {
      * not need a majority.
      */
     private String describeMissingMajority() {
-        int needed = voters / 2 + 1;
-        int largest = groups == null
-                ? voters
-                : groups.stream().mapToInt(List::size).max().orElse(0);
-        if (!majority || largest >= needed) {
+        if (!majority || groups == null) {
             return "";
         }
-        return ": " + needed + " of " + voters + " nodes are needed, " + running + " are running, and at most "
-                + largest + " of them can reach each other";
+        int needed = voters / 2 + 1;
+        int running = groups.stream().mapToInt(List::size).sum();
+        int largest = groups.stream().mapToInt(List::size).max().orElse(0);
+        if (largest >= needed) {
+            return "";
+        }
+        if (running == 0) {
+            return ": no node is running";
+        }
+        String need = ": " + needed + " of " + voters + " nodes are needed, ";
+        if (running < needed) {
+            return need + "but only " + running + (running == 1 ? " is" : " are") + " running";
+        }
+        return need + running + " are running, and "
+                + (largest == 1 ? "none can reach another" : "at most " + largest + " of them can reach each other");
     }
 }

@@ -92,8 +92,7 @@ record StepConsole(ScenarioStepper run, BufferedReader in, PrintWriter out) {
     /** Prints the violations and expectations that are known only at the end of a run. */
     static void printFinalResults(ScenarioStepper run, PrintWriter out) {
         run.violationsOfLastEvent().forEach(each -> out.println(run.labels().relabelText("BROKEN: " + each)));
-        RunPrinter.printExpectations(
-                run.expectationResults(), line -> out.println(run.labels().relabelText(line)));
+        run.expectationResults().forEach(each -> out.println(run.labels().relabelText(RunPrinter.formatResult(each))));
     }
 
     private void printChoices() {

@@ -229,6 +229,12 @@ public final class FailureMessage {
                         ? List.of()
                         : culprits.apply(again.violations().get(0).property(), outline.notices())));
         lines.add("      Broken: " + again.firstFailure());
+        if (again.violations().isEmpty()) {
+            again.expectations().stream()
+                    .filter(each -> !each.held())
+                    .findFirst()
+                    .ifPresent(unmet -> again.explain(unmet).forEach(line -> lines.add("        " + line)));
+        }
         lines.addAll(finalState.get());
         if (page.isPresent() && again.events() <= MAX_PAGE_EVENTS) {
             page.get().write(shown, file, resolveWithSuffix(".html"));

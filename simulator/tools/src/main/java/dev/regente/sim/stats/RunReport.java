@@ -62,6 +62,7 @@ public final class RunReport {
         report.put("announceMessages", countSentAndDelivered(outcome, Purpose.ANNOUNCE));
         MEASURED.forEach(key -> report.put(key, null));
         report.putAll(outcome.report());
+        report.remove("reasons"); // prose, which must not become columns of a sweep
         report.put("violations", toViolationMaps(outcome.violations()));
         report.put("findings", toViolationMaps(outcome.findings()));
         report.put(

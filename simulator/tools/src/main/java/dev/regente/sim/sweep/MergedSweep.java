@@ -223,7 +223,7 @@ public final class MergedSweep {
         points.forEach((point, counts) -> lines.add((point.isEmpty() ? "all" : point) + ": " + counts[0] + " runs, "
                 + counts[1] + " failed"
                 + (counts[2] == 0 ? "" : ", " + counts[2] + " in which a planned fault did not happen (missedFaults)")
-                + (counts[3] == 0 ? "" : ", " + counts[3] + " in which no node was elected")));
+                + (counts[3] == 0 ? "" : ", " + counts[3] + " with no election won and no agreed leader at the end")));
         if (lines.size() <= NAMED_POINTS) {
             return lines;
         }

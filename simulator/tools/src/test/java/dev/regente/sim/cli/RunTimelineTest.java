@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** The timeline that a run prints first: leaders, faults, and why there is no leader. */
@@ -47,5 +49,31 @@ class RunTimelineTest {
     @Test
     void timelineShowsTwoLeadersAtOnce() {
         assertThat(sim("run", "a-partition-makes-two-leaders")).contains("node 2 leads, at the same time as node 5");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            leased  | 2s   | pause: all, for: 9s | nobody leads: no node is running; the run ends at 4.000 s, before the last fault is over
+            leased  | 1ms  | pause: all, for: 2s | final leader: 3; at the deadline, 3.001 s: no node leads; it became true too late, at 3.
+            leased  | 2s   | crash: [2, 3] | but only 1 is running; at the deadline, 3.000 s: no node leads
+            leased  | 9s   | partition: [[1], [2], [3]] | none can reach another; before the deadline, 10.000 s; at the end, 4.000 s: no node leads
+            leased  | 10ms | crash: 3 | final leader: 2; at the deadline, 1.010 s: no node leads; it became true too late, at 1.
+            leased  | 2s   | partition: [[1], [2, 3]] | n3 leads, but n1 does not name it as the leader
+            classic | 2s   | partition: [[1, 2], [3]] | n2 leads, and so does n3
+            classic | 2s   | crash: 1 | n3 leads, and all running nodes follow it
+            """)
+    void unmetEventuallyIsExplainedInBothLanguages(String safety, String within, String fault, String parts)
+            throws IOException {
+        Path scenario = Files.writeString(folder.resolve("late.yaml"), """
+                cluster: { nodes: 3, safety: %s }
+                until: 4s
+                faults: [{ at: 1s, %s }]
+                expect: { eventually: { agreed-leader: %s, leads(1): 2s } }
+                """.formatted(safety, fault, within));
+        String record = "--record=" + folder.resolve("late.run");
+        assertThat(sim("run", scenario.toString(), record)).containsSubsequence(parts.split("; ", -1));
+        assertThat(sim("run", scenario.toString(), record, "--lang=pt"))
+                .contains("lidera")
+                .doesNotContain(" the ", " leads", "paused", "late,");
     }
 }

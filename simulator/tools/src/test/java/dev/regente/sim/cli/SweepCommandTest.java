@@ -53,7 +53,8 @@ class SweepCommandTest extends CommandTest {
                 """);
         assertThat(sim("sweep", file.toString(), "--out", directory.toString())).isZero();
         assertThat(out.toString().lines())
-                .anyMatch(line -> line.endsWith("until=1ms: 5 runs, 0 failed, 5 in which no node was elected"))
+                .anyMatch(line -> line.endsWith(
+                        "until=1ms: 5 runs, 0 failed, 5 with no election won and no agreed leader at the end"))
                 .anyMatch(line -> line.endsWith("until=10s: 5 runs, 0 failed"));
     }
 

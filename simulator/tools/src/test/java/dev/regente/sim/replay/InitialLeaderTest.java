@@ -54,8 +54,8 @@ class InitialLeaderTest {
                     String id = cluster.replaceAll(".*initial-leader: ([0-9]).*", "$1");
                     ScenarioRun.Outcome outcome = run(
                             cluster,
-                            "expect: { always: [not leader-changes(2)], holds-at: { 0s: agreed-leader(" + id
-                                    + "), 1ms: agreed-leader(" + id + "), 9s: agreed-leader(" + id + ") } }\n");
+                            "expect: { always: [not elected, not leader-changes(2)], holds-at: { 0s: agreed-leader("
+                                    + id + "), 1ms: agreed-leader(" + id + "), 9s: agreed-leader(" + id + ") } }\n");
                     assertThat(outcome.held()).as(outcome.firstFailure()).isTrue();
                     assertThat(outcome.report())
                             .as("nobody is elected: the run begins with it")
@@ -139,5 +139,17 @@ class InitialLeaderTest {
             GeneratedRun.check(drawn);
             assertThat(new ScenarioRun(drawn).twin()).isEmpty();
         }
+    }
+
+    @Test
+    void initialLeaderHasWonNoElectionExceptInReleasedRecordings() {
+        String expect = "expect: { sometimes: [elected(5)] }\n";
+        assertThat(run("initial-leader: 5", expect).held()).isFalse();
+        assertThat(run("initial-leader: 5, settings: { legacy-checks: true }", expect)
+                        .held())
+                .isTrue();
+        assertThat(run("initial-leader: 5", expect + "faults: [{ at: 1s, crash: all, for: 1s }]")
+                        .held())
+                .isTrue();
     }
 }
