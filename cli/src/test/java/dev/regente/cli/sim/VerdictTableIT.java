@@ -14,9 +14,12 @@ import dev.regente.sim.process.KernelProgramRegistry;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Programs;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Constructor;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +39,9 @@ class VerdictTableIT {
 
     private static KernelProgramRegistry programs;
 
+    /** Makes the systems of {@link DefectiveElection} known to this test alone. */
+    private static URLClassLoader withDefects;
+
     @TempDir
     Path folder;
 
@@ -43,14 +49,20 @@ class VerdictTableIT {
 
     /** All commands share the kernel's processes, because starting them would take most of the time. */
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
+        URL services = VerdictRow.findResource("").toUri().toURL();
+        withDefects =
+                new URLClassLoader(new URL[] {services}, Thread.currentThread().getContextClassLoader());
+        Thread.currentThread().setContextClassLoader(withDefects);
         programs = KernelProgramRegistry.open(List.of("scripted=\"" + Programs.require("node", "apt install nodejs")
                 + "\" \"" + VerdictRow.findResource("scripted.mjs") + "\""));
         System.setProperty("regente.shrink", "0");
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
+        Thread.currentThread().setContextClassLoader(withDefects.getParent());
+        withDefects.close();
         if (programs != null) {
             programs.close();
         }
@@ -71,6 +83,7 @@ class VerdictTableIT {
                             case FAILS -> "NOT AS EXPECTED: ";
                             case REFUSED -> " cannot be checked: ";
                         });
+        expectReason(row);
         if (row.verdict() != Verdict.REFUSED) {
             expect(row, "replay", recording);
             assertThat(output).contains("identical to the recording");
@@ -91,6 +104,13 @@ class VerdictTableIT {
             assertThat(judge(() -> generator.draw(1).check()))
                     .as("test kit: %s", output)
                     .isEqualTo(row.verdict());
+            expectReason(row);
+        }
+    }
+
+    private void expectReason(VerdictRow row) {
+        if (row.verdict() == Verdict.FAILS && row.expectation().startsWith("eventually")) {
+            assertThat(output).contains(" the deadline, ");
         }
     }
 
@@ -112,7 +132,6 @@ class VerdictTableIT {
     }
 
     private Verdict sim(List<String> command) {
-
         StringWriter text = new StringWriter();
         int status =
                 SIM.setOut(new PrintWriter(text)).setErr(new PrintWriter(text)).execute(command.toArray(String[]::new));

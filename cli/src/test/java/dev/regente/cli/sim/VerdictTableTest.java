@@ -25,6 +25,15 @@ class VerdictTableTest {
     }
 
     @Test
+    void whatAKindOfKernelPassesItCanAlsoFail() throws IOException {
+        List<VerdictRow> rows = VerdictRow.readAll();
+        assertThat(rows).filteredOn(row -> row.verdict() == Verdict.PASSES).allMatch(right -> rows.stream()
+                .anyMatch(wrong -> wrong.verdict() == Verdict.FAILS
+                        && wrong.kind().equals(right.kind())
+                        && wrong.expectation().equals(right.expectation())));
+    }
+
+    @Test
     void eachKindOfExpectationHasBothForEachKindOfKernel() throws IOException {
         List<VerdictRow> rows = VerdictRow.readAll();
         for (RecordComponent goal : Expect.Goals.class.getRecordComponents()) {
