@@ -29,12 +29,15 @@ class MessagePrinterTest {
 
     @Test
     void outputThatNobodyReadsNeverBlocksAndItsLossIsCounted() throws InterruptedException {
-        for (int i = 0; i < MessagePrinter.MAX_QUEUED + 5; i++) {
-            printer.accept(ELECTION);
+        for (int round = 0; round < 2; round++) {
+            out.reset();
+            for (int i = 0; i < MessagePrinter.MAX_QUEUED + 5; i++) {
+                printer.accept(ELECTION);
+            }
+            for (int i = 0; i < MessagePrinter.MAX_QUEUED; i++) {
+                printer.printNext();
+            }
+            assertThat(out.toString(UTF_8)).containsOnlyOnce("the messages of 5 events were not printed");
         }
-        for (int i = 0; i < MessagePrinter.MAX_QUEUED; i++) {
-            printer.printNext();
-        }
-        assertThat(out.toString(UTF_8)).containsOnlyOnce("the messages of 5 events were not printed");
     }
 }

@@ -249,4 +249,15 @@ class FaultProxyIT {
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> FaultyNetwork.of(1, 1)).isInstanceOf(IllegalArgumentException.class);
     }
+
+    @Test
+    void connectionsThatWereResetDoNotCountTowardsTheLimit() throws Exception {
+        for (int i = 0; i < 300; i++) {
+            send("x");
+            assertThat(receive(1)).isEqualTo("x");
+            proxy.reset();
+            client.close();
+            client = connectToProxy();
+        }
+    }
 }

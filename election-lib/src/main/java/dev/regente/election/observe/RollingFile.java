@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * FILE.2}, and so on; the oldest is deleted. A failed write is logged once, and lines are dropped until a write
  * succeeds. Not thread-safe.
  */
-final class RollingFile {
+class RollingFile {
     private static final Log LOG = Log.of(RollingFile.class);
     private static final int MAX_KEPT = 1000;
 

@@ -51,7 +51,11 @@ public final class TraceLog implements Consumer<String>, AutoCloseable {
      * @throws IOException if the file cannot be written
      */
     public static TraceLog open(Path file, long mostBytes, int keep) throws IOException {
-        TraceLog log = new TraceLog(RollingFile.open(file, "a trace", LEAST_BYTES, mostBytes, keep));
+        return start(RollingFile.open(file, "a trace", LEAST_BYTES, mostBytes, keep));
+    }
+
+    static TraceLog start(RollingFile file) {
+        TraceLog log = new TraceLog(file);
         log.writer.start();
         return log;
     }

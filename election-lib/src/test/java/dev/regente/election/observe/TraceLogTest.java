@@ -2,12 +2,21 @@ package dev.regente.election.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,5 +115,34 @@ class TraceLogTest {
     void invalidSizesAreRejected() {
         assertThatThrownBy(() -> TraceLog.open(file, 10, 1)).hasMessageContaining("too small");
         assertThatThrownBy(() -> TraceLog.open(file, TraceLog.LEAST_BYTES, -1)).hasMessageContaining("0 to 1000");
+    }
+
+    @Test
+    void queueThatOverflowedWhileAWriteFailedIsFreeAgain() throws Exception {
+        BlockingQueue<String> written = new LinkedBlockingQueue<>();
+        CountDownLatch mayFail = new CountDownLatch(1);
+        RollingFile disk = mock(RollingFile.class);
+        doAnswer(call -> {
+                    written.add(call.getArgument(0));
+                    if ("hangs".equals(call.getArgument(0))) {
+                        mayFail.await();
+                        throw new IllegalStateException("thrown by a test");
+                    }
+                    return null;
+                })
+                .when(disk)
+                .write(any(), anyBoolean());
+        try (TraceLog trace = TraceLog.start(disk)) {
+            trace.accept("hangs");
+            assertThat(written.poll(5, TimeUnit.MINUTES)).isEqualTo("hangs");
+            Collections.nCopies(8_200, "waits").forEach(trace);
+            mayFail.countDown();
+            for (int i = 0; i < 8_192; i++) {
+                assertThat(written.poll(5, TimeUnit.MINUTES)).isEqualTo("waits");
+            }
+            trace.accept("later");
+            assertThat(written.poll(5, TimeUnit.MINUTES)).isEqualTo("{\"lost\":9}");
+            assertThat(written.poll(5, TimeUnit.MINUTES)).isEqualTo("later");
+        }
     }
 }

@@ -4,6 +4,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.storage.DataDirectory;
@@ -22,8 +23,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -513,6 +517,27 @@ class NodeLoopIT {
             n2.ask(Toy.send(1, large));
             n1.awaitEvent("received " + large + " from n2");
             assertThat(n1.seen).noneMatch(what -> what.startsWith("received x"));
+        }
+    }
+
+    @Test
+    void queueThatOverflowedWithFailingRequestsIsFreeAgain() throws Exception {
+        try (ToyNode n1 = node(1).start()) {
+            for (int round = 0; round < 2; round++) {
+                CompletableFuture<Long> accepted = new CompletableFuture<>();
+                CountDownLatch handled = new CountDownLatch(16_384);
+                // A request is withdrawn, or its message cannot be delivered. One that throws would stop the node.
+                Supplier<Ask> failing = () -> {
+                    handled.countDown();
+                    return handled.getCount() % 2 == 0 ? null : Toy.send(2, "nobody listens");
+                };
+                // On the event loop, so that no request leaves the queue meanwhile.
+                n1.ask(new Toy.Do((toy, host) -> accepted.complete(IntStream.range(0, 17_000)
+                        .filter(i -> n1.host.request(failing))
+                        .count())));
+                assertThat(accepted.get(5, TimeUnit.MINUTES)).isEqualTo(16_384);
+                assertThat(handled.await(5, TimeUnit.MINUTES)).isTrue();
+            }
         }
     }
 }

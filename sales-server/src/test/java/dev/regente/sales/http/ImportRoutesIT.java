@@ -1,14 +1,24 @@
 package dev.regente.sales.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.doCallRealMethod;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.spy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.regente.sales.database.SalesDatabase;
+import dev.regente.sales.log.LocalLog;
+import dev.regente.sales.log.SalesLogException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -187,5 +197,29 @@ class ImportRoutesIT {
         JsonNode longer = preview(seller, "&deviceZone=UTC", file + "martins-2,2026-01-01 01:40:00,7.00/");
 
         assertThat(longer.path("batches").findValuesAsText("date")).containsExactly("2025-12-31");
+    }
+
+    @Test
+    void secondFileIsRefusedUntilTheFirstHasFailed(@TempDir Path own) throws Exception {
+        SalesDatabase database = SalesDatabase.open(own.resolve("sales.db"), "n1");
+        LocalLog log = spy(new LocalLog(database));
+        try (HttpFixture slow = new HttpFixture(database, log)) {
+            String token = slow.logIn(HttpFixture.ANA);
+            Supplier<Integer> upload = () -> slow.post(PREVIEW, token, "PK").status();
+            for (int round = 0; round < 2; round++) {
+                CompletableFuture<Void> read = new CompletableFuture<>();
+                doReturn(read).when(log).confirmRead();
+                var first = CompletableFuture.supplyAsync(upload, work -> new Thread(work).start());
+                var second = CompletableFuture.supplyAsync(upload, work -> new Thread(work).start());
+                assertThat(CompletableFuture.anyOf(first, second).get(5, TimeUnit.MINUTES))
+                        .isEqualTo(429);
+                read.completeExceptionally(SalesLogException.notDone("no majority"));
+                assertThat(List.of(first.join(), second.join())).containsExactlyInAnyOrder(429, 503);
+                doCallRealMethod().when(log).confirmRead();
+                assertThat(upload.get())
+                        .as("the file is read, and found unusable")
+                        .isEqualTo(200);
+            }
+        }
     }
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** A log of one node in memory, whose behaviour tests can change. For tests of the HTTP layer. */
-public final class LocalLog implements SalesLog, AutoCloseable {
+public class LocalLog implements SalesLog, AutoCloseable {
     /** The same for all, as if they belonged to one cluster. */
     private static final long SECRET = 0x00c0ffee00c0ffeeL;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
 import dev.regente.sales.database.SharedDatabase;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
@@ -13,7 +14,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +59,43 @@ class SharedLogIT {
             assertThat(log.submit(CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("hash")))
                             .toCompletableFuture()
                             .get(5, TimeUnit.MINUTES))
+                    .isEqualTo(new Decision.Seeded(9));
+        }
+    }
+
+    @Test
+    void queueThatOverflowedWithFailingWritesIsFreeAgain() throws Exception {
+        String url = PostgresFixture.url();
+        Value.Bytes command = CommandCodec.encode(DemoData.createLoadCommandWithFixedDates("hash"));
+        Semaphore writerWaits = new Semaphore(0);
+        Semaphore mayWrite = new Semaphore(0);
+        NodeStatusListener holdsWriter = new IgnoringListener() {
+            @Override
+            public void onServingStarted(long token, long applied) {
+                writerWaits.release();
+                mayWrite.acquireUninterruptibly();
+            }
+        };
+        try (SharedDatabase database = SharedDatabase.open(url, "test");
+                SharedLog log = new SharedLog(ReplicatedLogTest.election().config(), database, holdsWriter)) {
+            log.connectToElection(ReplicatedLogTest.election());
+            for (int token = 1; token <= 2; token++) {
+                log.onElectionEvent(new ElectionEvent(ElectionEvent.Kind.ELECTED, SELF, token, true, "", null, 0, 0));
+                assertThat(writerWaits.tryAcquire(5, TimeUnit.MINUTES)).isTrue();
+                execute(url, "ALTER TABLE meta RENAME TO away");
+                List<CompletableFuture<Boolean>> wasFull = Stream.generate(() -> log.submit(command))
+                        .limit(10_010)
+                        .map(answer -> answer.handle(
+                                (decision, failure) -> failure.getMessage().contains("too many")))
+                        .map(CompletionStage::toCompletableFuture)
+                        .toList();
+                mayWrite.release();
+                for (int i = 0; i < wasFull.size(); i++) {
+                    assertThat(wasFull.get(i).get(5, TimeUnit.MINUTES)).isEqualTo(i >= 10_000);
+                }
+                execute(url, "ALTER TABLE away RENAME TO meta");
+            }
+            assertThat(log.submit(command).toCompletableFuture().get(5, TimeUnit.MINUTES))
                     .isEqualTo(new Decision.Seeded(9));
         }
     }

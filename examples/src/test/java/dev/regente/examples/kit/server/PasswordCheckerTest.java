@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class PasswordCheckerTest {
     private long nanos = 5;
@@ -99,5 +101,17 @@ class PasswordCheckerTest {
         assertThatThrownBy(() -> passwords.hash("é".repeat(37))).isInstanceOf(Refusal.class);
         assertThat(passwords.hash("é".repeat(36))).isNotEmpty();
         assertThat(passwords.verify("long", "x".repeat(73), hash)).isFalse();
+    }
+
+    @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void checksThatThrowReturnTheirPermits() {
+        PasswordChecker failing = new PasswordChecker(4, () -> {
+            throw new IllegalStateException("no clock");
+        });
+        for (int i = 0; i < 5; i++) {
+            assertThatThrownBy(() -> failing.verify("ana", "wrong", hash)).hasMessage("no clock");
+        }
+        assertThat(failing.verify("ana", "secret1", hash)).isTrue();
     }
 }

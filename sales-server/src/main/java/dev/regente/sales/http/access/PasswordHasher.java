@@ -96,7 +96,7 @@ public final class PasswordHasher implements AutoCloseable {
         return runAsync(() -> BCrypt.verifyer().verify(bounded, expected).verified && mayMatch);
     }
 
-    private <T> CompletionStage<T> runAsync(Supplier<T> work) {
+    <T> CompletionStage<T> runAsync(Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, threads);
         } catch (RejectedExecutionException e) {
