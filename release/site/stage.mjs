@@ -70,7 +70,7 @@ function sections(text, mark) {
   return text.split(`\n${mark} `).slice(1).map((section) => {
     const listed = section.split('\n#')[0].matchAll(/^(?:-|\d+\.) \[(.*?)\]\((.*?)\)/gm);
     const links = [...listed].map(([, text, link]) => ({text, link: `/${stage(path.posix.join('docs', link))}`}));
-    return {text: section.split('\n')[0], collapsed: !/^(Guide|For a|Reference)/.test(section), items: [...links, ...sections(section, `${mark}#`)]};
+    return {text: section.split('\n')[0], collapsed: !/^(Guide|For |Reference)/.test(section), items: [...links, ...sections(section, `${mark}#`)]};
   });
 }
 
@@ -111,6 +111,12 @@ function frontPage() {
         details: 'One annotation does it in Spring Boot. In plain Java, embed the library with a database, on Kubernetes, or on three machines.',
         linkText: 'The guide for a team',
         link: link('docs/concepts/README.md'),
+      },
+      {
+        title: 'See a whole application',
+        details: 'Three servers record sales. Kill their coordinator, and see that no acknowledged sale is lost.',
+        linkText: 'The guide for the sales system',
+        link: link('docs/sales/sales-client.md'),
       },
       {
         title: 'Learn or teach the algorithms',
