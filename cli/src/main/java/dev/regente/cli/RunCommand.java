@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "    --key cluster.key -- python3 worker.py",
             "In each pod of a Deployment, or on any machines that share a database:",
             "  regente run --cluster worker --kubernetes -- python3 worker.py",
-            "  regente run --cluster worker --database jdbc:postgresql://db/orders?user=orders -- python3 worker.py",
+            "  regente run --cluster worker --database \"jdbc:postgresql://db/orders?user=orders\" -- python3 worker.py",
             "Exit codes: the program's own if it exits by itself (2 is reported as 1); 1 the node has failed, or cannot",
             "start at this moment; 2 the command line, the configuration or the data is wrong; 130 or 143 when stopped."
         })

@@ -38,7 +38,7 @@ import picocli.CommandLine.Model.OptionSpec;
 @Tag("slow")
 class ReferenceTest {
     private static final String MARK = "<!-- Generated: mvn -pl cli -am test -Dtest=ReferenceTest"
-            + " -Dsurefire.failIfNoSpecifiedTests=false -Dregente.docs.rewrite=true -->\n";
+            + " -Dregente.docs.rewrite=true -->\n";
 
     /** The commands that run as services. Their options stand in files, which people read without the command at hand. */
     private static final Set<String> WITH_OPTIONS = Set.of("regente run", "regente node", "regente server");
