@@ -79,6 +79,19 @@
         <include>examples/worker/*.md</include>
         <include>examples/worker/pom.xml</include>
         <include>examples/worker/src/**</include>
+        <include>examples/spring-boot/pom.xml</include>
+        <include>examples/spring-boot/src/**</include>
+        <include>simulator/tools/src/main/resources/dev/regente/sim/scenarios/*.yaml</include>
+        <!-- sources that the pages link to -->
+        <include>election-lib/src/main/java/dev/regente/election/bully/*.java</include>
+        <include>election-lib/src/main/java/dev/regente/election/ring/*.java</include>
+        <include>election-lib/src/main/java/dev/regente/election/tcp/*.java</include>
+        <include>election-lib/src/main/java/dev/regente/election/protocol/Rule.java</include>
+        <include>examples/src/main/java/dev/regente/examples/kit/client/*.java</include>
+        <include>examples/src/main/java/dev/regente/examples/kit/server/*.java</include>
+        <include>addons/test-kit/src/test/java/dev/regente/kit/TicketServerTest.java</include>
+        <include>addons/test-kit/src/test/java/dev/regente/kit/manual/*.java</include>
+        <include>release/owner.properties</include>
       </includes>
       <excludes>
         <exclude>docs/**/target/**</exclude>

@@ -19,8 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,8 +35,8 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Generates the pages in {@code docs/reference} from the code, each below its own introduction. */
 @Tag("slow")
 class ReferenceTest {
-    private static final String MARK = "<!-- Generated: mvn -pl cli -am test -Dtest=ReferenceTest"
-            + " -Dregente.docs.rewrite=true -->\n";
+    private static final String MARK =
+            "<!-- Generated: mvn -pl cli -am test -Dtest=ReferenceTest -Dregente.docs.rewrite=true -->\n";
 
     /** The commands that run as services. Their options stand in files, which people read without the command at hand. */
     private static final Set<String> WITH_OPTIONS = Set.of("regente run", "regente node", "regente server");
@@ -64,28 +62,36 @@ class ReferenceTest {
 
     @Test
     void commands() throws IOException {
-        Map<String, CommandLine> all = new LinkedHashMap<>();
-        for (Main.Command command : Main.COMMANDS) {
-            collect("regente " + command.name(), new CommandLine(Main.instantiateCommand(command)), all);
-            if (command.name().equals("node")) {
-                collect("regente node members", new CommandLine(new MembersCommand("node")), all);
-                collect("regente node force-alone", new CommandLine(new ForceAloneCommand()), all);
-            }
-        }
-        StringBuilder page = new StringBuilder();
+        Map<String, CommandLine> all = Commands.byName();
+        StringBuilder table = new StringBuilder("\n| command | purpose | subcommands |\n|---|---|---|\n");
+        StringBuilder sections = new StringBuilder();
         Set<String> explained = new TreeSet<>();
         all.forEach((name, command) -> {
-            page.append(name.split(" ").length == 2 ? "\n## " : "\n### ").append(name + "\n\n");
             String description = prose(
                     String.join(" ", command.getCommandSpec().usageMessage().description()));
-            if (WITH_OPTIONS.contains(name)) {
-                page.append(description + "\n" + options(command, explained));
-            } else {
+            if (name.split(" ").length == 2) {
                 String firstSentence = description.split("(?<=\\.) ")[0];
-                page.append(firstSentence + "\n");
+                String subcommands = all.keySet().stream()
+                        .filter(other -> other.startsWith(name + " "))
+                        .map(other -> "`" + other.substring(name.length() + 1) + "`")
+                        .collect(joining(", "));
+                table.append("| `" + name + "` | " + firstSentence + " | " + subcommands + " |\n");
+            }
+            if (WITH_OPTIONS.contains(name)) {
+                sections.append("\n## " + name + "\n\n" + description + "\n" + options(command, explained));
             }
         });
-        compare("commands.md", page);
+        compare("commands.md", table.append(sections));
+    }
+
+    /** A longer label does not fit beside the command's name, and the help breaks it in the middle of a word. */
+    @Test
+    void labelsFitALineOfTheHelp() {
+        assertThat(Commands.byName().entrySet()).allSatisfy(command -> assertThat(
+                        command.getValue().getCommandSpec().args())
+                .extracting(argument ->
+                        "Usage: " + command.getKey() + " [" + label(argument).replaceAll("[`\\\\]", "") + "]")
+                .allMatch(line -> line.length() <= 80));
     }
 
     /** Returns a table of the command's arguments. A row that an earlier table has explained becomes a mere name. */
@@ -109,15 +115,6 @@ class ReferenceTest {
                 ? table.toString()
                 : table + "\nIt also takes these options of [`regente run`](#regente-run): "
                         + String.join(", ", repeated) + ".\n";
-    }
-
-    private static void collect(String name, CommandLine command, Map<String, CommandLine> all) {
-        if (!command.getCommandSpec().usageMessage().hidden() && !name.endsWith(" help")) {
-            all.put(name, command);
-            for (CommandLine sub : new LinkedHashSet<>(command.getSubcommands().values())) {
-                collect(name + " " + sub.getCommandName(), sub, all);
-            }
-        }
     }
 
     private static String label(ArgSpec argument) {

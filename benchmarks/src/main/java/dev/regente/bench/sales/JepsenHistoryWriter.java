@@ -16,7 +16,7 @@ import java.util.Map;
 /**
  * Writes a history of client requests to a file, in the EDN text format of the testing tool Jepsen, so that external
  * linearizability checkers can verify the history. Each request produces two lines, one for its start and one for its
- * end, and all lines are in time order. {@code docs/sales/outside-checkers.md} describes the format.
+ * end, and all lines are in time order. {@code docs/benchmarks/sales.md} describes the format.
  *
  * <p>Each sale is modelled as a register (a single value that clients read and write) that is 0 until the sale is
  * recorded, and then 1. Recording a sale is a compare-and-set.

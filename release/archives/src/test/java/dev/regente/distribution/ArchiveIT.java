@@ -2,6 +2,7 @@ package dev.regente.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.support.MarkdownLinks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -72,6 +73,17 @@ class ArchiveIT {
                         .skip(1)
                         .filter(line -> !line.equals("..."))
                         .toList());
+    }
+
+    @Test
+    void pagesHaveNoDeadLink() throws Exception {
+        try (Stream<Path> files = Files.walk(archive)) {
+            assertThat(files.filter(file -> file.toString().endsWith(".md")).toList())
+                    .contains(archive.resolve("docs/README.md"))
+                    .flatMap(MarkdownLinks::findDead)
+                    .as("links to what archives.xml does not pack")
+                    .isEmpty();
+        }
     }
 
     /** The text of the Apache License is in LICENSE, and the public domain needs none. */

@@ -80,9 +80,17 @@ public final class QueryCommands {
     @Command(name = "report", description = "Show totals and rankings.")
     public static final class Report extends SalesAction {
         @Parameters(
-                paramLabel =
-                        "seller|store|chain|network|best-seller|best-store|best-chain|by-day|by-month|payments|customers",
-                description = "The report to show.")
+                paramLabel = "REPORT",
+                description = {
+                    "seller: the total of the seller in --cpf.",
+                    "store: the total of the store in --store.",
+                    "chain: the total of the chain in --chain.",
+                    "network: the total of all chains.",
+                    "best-seller, best-store, best-chain: who sold most.",
+                    "by-day, by-month: a total for each day or month.",
+                    "payments: a total for each payment method.",
+                    "customers: the totals by customer."
+                })
         private ReportQuery.Kind kind;
 
         @Mixin
