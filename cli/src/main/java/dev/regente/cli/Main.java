@@ -311,9 +311,10 @@ public final class Main {
                 .setParameterExceptionHandler((e, args) -> {
                     CommandLine failed = e.getCommandLine();
                     String full = failed.getCommandSpec().qualifiedName();
+                    String problem = describeMissingOptionsFile(e, args).orElse(toSingleLine(e.getMessage()));
                     failed.getErr()
                             .println(full + ": "
-                                    + describeMissingOptionsFile(e, args).orElse(toSingleLine(e.getMessage()))
+                                    + problem.replaceFirst("(?<=[\\p{L}\\d)'\"])\\.$", "")
                                     + CommandSuggestions.suggestSubcommand(e).orElse("; " + full + " --help explains"));
                     return ExitCode.USAGE;
                 })

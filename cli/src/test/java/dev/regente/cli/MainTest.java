@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URISyntaxException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -263,6 +264,16 @@ class MainTest {
         assertThat(execute("--nonsense")).isEqualTo(2);
         assertThat(text(err).lines())
                 .containsExactly("regente fail: Unknown option: '--nonsense'; regente fail --help explains");
+    }
+
+    @Test
+    void adviceFollowsASentenceWithoutItsFullStop() {
+        StringWriter errors = new StringWriter();
+        CommandLine lab =
+                Main.createCommandLine(Commands.byName().get("regente lab").getCommand(), "regente lab");
+        assertThat(lab.setErr(new PrintWriter(errors)).execute("test", "--lang", "en"))
+                .isEqualTo(2);
+        assertThat(errors.toString()).contains("of the project; regente lab test --help explains");
     }
 
     private int run(String... args) {
