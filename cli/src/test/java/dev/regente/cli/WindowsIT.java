@@ -42,6 +42,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WindowsIT {
     private static final String RUN = ".\\regente run --id 1 --peers 1=127.0.0.1:0 --data alone -- ";
 
+    /** The second compiler does not pay in a program that runs for seconds. */
+    private static final String ONE_COMPILER = "set JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1";
+
+    /** Users do not have these jars, and each start would open them. */
+    private static final String TEST_LIBRARY = ".*/(io/(kubernetes|opentelemetry)|com/(google|tngtech)"
+            + "|net/(bytebuddy|jqwik)|org/(assertj|junit|mockito|seleniumhq))/.*";
+
     @TempDir
     static Path prefix;
 
@@ -54,11 +61,13 @@ class WindowsIT {
         clone = windows.drive().resolve("João Silva/regente");
         copyClassPath(Files.createDirectories(clone.resolve("cli/target/lib")));
         Files.createFile(clone.resolve("cli/target/built"));
-        // Making these archives of classes takes longer than they save here. Java ignores an empty one.
+        // Making these archives of classes takes longer than they save here. The JDK's own stands in for them.
         Path state = Files.createDirectory(clone.resolve(".regente"));
         String release = Files.readString(windows.drive().resolve("jdk/release"));
         for (String kind : List.of("full", "sim")) {
-            Files.createFile(state.resolve(kind + "-" + find("JAVA_VERSION=\"(.*?)\"", release) + ".jsa"));
+            Files.copy(
+                    windows.drive().resolve("jdk/bin/server/classes.jsa"),
+                    state.resolve(kind + "-" + find("JAVA_VERSION=\"(.*?)\"", release) + ".jsa"));
         }
         Files.copy(Checkout.ROOT.resolve("regente.cmd"), clone.resolve("regente.cmd"));
         Files.writeString(
@@ -82,7 +91,7 @@ class WindowsIT {
     private static void copyClassPath(Path lib) throws IOException {
         int number = 0;
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-            if (entry.endsWith(".jar")) {
+            if (entry.endsWith(".jar") && !entry.matches(TEST_LIBRARY)) {
                 Path jar = Path.of(entry);
                 Files.copy(jar, lib.resolve(jar.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             } else if (entry.endsWith("/classes")) {
@@ -114,7 +123,7 @@ class WindowsIT {
         Files.writeString(clone.resolve("Worker.java"), source);
         List<Command> workers = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
-            workers.add(windows.start(clone, find("(?m)^(java -cp .* Worker.java )1$", readme) + id));
+            workers.add(windows.start(clone, ONE_COMPILER, find("(?m)^(java -cp .* Worker.java )1$", readme) + id));
         }
         await(
                 () -> Stream.of("n1", "n2", "n3").allMatch(node -> Files.isDirectory(clone.resolve("data/" + node))),
@@ -144,7 +153,7 @@ class WindowsIT {
         Process linux = new ProcessBuilder(ProcessCluster.java(List.of(), Main.class.getName(), words)).start();
         String expected = new String(linux.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(expected).containsPattern("[0-9a-f]{8}");
-        assertThat(run(0, ".\\regente " + String.join(" ", words)))
+        assertThat(run(0, ONE_COMPILER, ".\\regente " + String.join(" ", words)))
                 .endsWith(expected)
                 .doesNotContain("too long");
     }
@@ -178,21 +187,21 @@ class WindowsIT {
         String client = " --servers http://" + http + " --deadline 300s --session-file session";
         String login = ".\\regente sales login --cpf 45678901234 --password-stdin" + client + " <password";
         Files.writeString(clone.resolve("password"), "demo\r\n");
-        Command first = windows.start(clone, server + " --demo-data --data sales");
+        Command first = windows.start(clone, ONE_COMPILER, server + " --demo-data --data sales");
         first.awaitOutput("Sample data loaded");
         run(0, login);
         run(0, ".\\regente sales sell --store martins-1 --amount 123.45" + client);
         // The database follows the log within a moment.
         await(() -> {
             Files.deleteIfExists(clone.resolve("backup.db"));
-            run(0, ".\\regente server backup --data sales --to backup.db");
+            run(0, ONE_COMPILER, ".\\regente server backup --data sales --to backup.db");
             return holdsTheSale(clone.resolve("backup.db"));
         });
         run(0, "taskkill /f /im java.exe");
         first.finish();
 
-        run(0, ".\\regente server restore --from backup.db --data restored --id 1");
-        Command second = windows.start(clone, server + " --data restored");
+        run(0, ONE_COMPILER, ".\\regente server restore --from backup.db --data restored --id 1");
+        Command second = windows.start(clone, ONE_COMPILER, server + " --data restored");
         second.awaitOutput("is ready");
         run(0, login);
         assertThat(run(0, ".\\regente sales list --json" + client)).contains("123.45");
@@ -235,7 +244,38 @@ class WindowsIT {
         // A busy machine may fail the trial itself.
         Command bench = windows.start(
                 clone, ".\\regente bench failover --trials 1 --safety tokens --mode kill --algorithm bully");
-        assertThat(bench.finish()).contains("| bully ").doesNotContain("ClassNotFoundException");
+        assertThat(bench.finish()).contains("| bully ").doesNotContain("ClassNotFoundException", "cannot delete");
+    }
+
+    /** Runs a node whose child outlives it with its output, as the console host of a node that is killed at its start may. */
+    static final class NodeWithOrphan {
+        private NodeWithOrphan() {}
+
+        public static void main(String[] args) throws IOException {
+            List<String> node = List.of("python", "orphan.py");
+            try (ProcessCluster cluster = new ProcessCluster(Path.of("orphaned"), 1, id -> node)) {
+                cluster.start(1);
+                cluster.awaitEnd(1);
+                System.out.println(cluster.lastLines(1));
+                cluster.deleteFiles();
+            }
+        }
+    }
+
+    @Test
+    void filesOfClusterAreDeletedThoughItsOutputIsStillOpen() throws Exception {
+        Files.writeString(clone.resolve("orphan.py"), """
+                import subprocess, sys
+                subprocess.Popen([sys.executable, '-c', 'import time; time.sleep(600)'], stdout=sys.stdout)
+                open('orphan-runs', 'w').close()
+                """);
+        String name = NodeWithOrphan.class.getName();
+        String file = name.replace('.', '/') + ".class";
+        Files.createDirectories(clone.resolve(file).getParent());
+        Files.copy(Path.of(getClass().getResource("/" + file).toURI()), clone.resolve(file));
+        String output = run(0, "java -cp \".;cli/target/lib/*\" " + name);
+        assertThat(clone.resolve("orphan-runs")).as(output).exists();
+        assertThat(clone.resolve("orphaned")).doesNotExist();
     }
 
     /** It comes last, because the other tests would have to make their archives again. */

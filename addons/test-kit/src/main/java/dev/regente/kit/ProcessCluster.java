@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
@@ -56,6 +57,7 @@ public final class ProcessCluster implements AutoCloseable {
     private final int size;
     private final IntFunction<List<String>> command;
     private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
+    private final Set<BufferedWriter> openLogs = ConcurrentHashMap.newKeySet();
     private final Thread atExit = new Thread(this::killAll, "kill-cluster");
     private volatile BiConsumer<Integer, String> listener = (node, line) -> {};
     private boolean closed;
@@ -169,18 +171,26 @@ public final class ProcessCluster implements AutoCloseable {
         if (runs(id)) {
             throw new IllegalStateException("cannot start node " + id + ", because it is already running");
         }
-        Process process =
-                new ProcessBuilder(command.apply(id)).redirectErrorStream(true).start();
-        Thread reader = new Thread(() -> copyOutput(id, process), "output-of-node-" + id);
+        ProcessBuilder builder = new ProcessBuilder(command.apply(id)).redirectErrorStream(true);
+        AtomicFiles.createDirectories(directory);
+        BufferedWriter log = Files.newBufferedWriter(log(id), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Process process;
+        try {
+            process = builder.start();
+        } catch (IOException e) {
+            log.close();
+            throw e;
+        }
+        openLogs.add(log);
+        Thread reader = new Thread(() -> copyOutput(id, process, log), "output-of-node-" + id);
         reader.setDaemon(true);
         nodes.put(id, new Node(process, reader));
         reader.start();
     }
 
-    private void copyOutput(int id, Process process) {
+    private void copyOutput(int id, Process process, BufferedWriter log) {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
-                BufferedWriter log =
-                        Files.newBufferedWriter(log(id), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                log) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 log.write(line);
                 log.newLine();
@@ -193,6 +203,8 @@ public final class ProcessCluster implements AutoCloseable {
         } catch (IOException e) {
             // The node was killed while it was printing. Its earlier output is already in the log.
             return;
+        } finally {
+            openLogs.remove(log);
         }
     }
 
@@ -341,6 +353,11 @@ public final class ProcessCluster implements AutoCloseable {
     /** Deletes the directory with all its files. The nodes must have ended. */
     public void deleteFiles() {
         try {
+            // A node's output does not end while a process that it has started lives on. Its log is then still open,
+            // and Windows would refuse to delete the directory.
+            for (BufferedWriter log : openLogs) {
+                log.close();
+            }
             AtomicFiles.deleteTree(directory);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete " + directory + ": " + e.getMessage(), e);
