@@ -270,9 +270,8 @@ final class NodeCluster implements AutoCloseable {
         try {
             processes.deleteFiles();
         } catch (UncheckedIOException e) {
-            // The measurement is complete, and must not be lost over a file that Windows still holds.
-            System.err.println("regente bench: " + e.getMessage() + " ("
-                    + e.getCause().getClass().getSimpleName() + "); delete it yourself");
+            // The measurement goes on. If it succeeds, the benchmark deletes what is left, or warns.
+            return;
         }
     }
 }

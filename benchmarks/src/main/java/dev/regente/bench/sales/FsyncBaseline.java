@@ -21,8 +21,8 @@ final class FsyncBaseline {
      * Writes to a file in {@code directory} for the given time, and returns the number of records written per second.
      */
     static double measureRecordsPerSecond(Path directory, int clients, double seconds) throws IOException {
-        Path file = directory.resolve("floor");
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        Path file = Files.createTempFile(directory, "floor", "");
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             ByteBuffer batch = ByteBuffer.allocate(clients * RECORD_BYTES);
             // Preallocate the file, as journals do, so that an fsync does not have to update its size.
             channel.write(ByteBuffer.allocate(BATCHES * batch.capacity()), 0);
@@ -36,7 +36,8 @@ final class FsyncBaseline {
             }
             return syncs * clients / ((System.nanoTime() - begin) / 1e9);
         } finally {
-            Files.deleteIfExists(file);
+            // A failure must not cost the result: the file then goes with the benchmark's directory.
+            file.toFile().delete();
         }
     }
 }

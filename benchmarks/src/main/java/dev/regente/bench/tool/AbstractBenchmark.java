@@ -51,13 +51,19 @@ public abstract class AbstractBenchmark implements Callable<Integer> {
             boolean passed = measure(report);
             report.finish(out);
             if (passed) {
-                for (Path directory : directories) {
-                    Directories.delete(directory);
-                }
+                directories.forEach(this::deleteOrWarn);
             }
             return passed ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (IOException e) {
             throw new IOException(e.getMessage() + (directories.isEmpty() ? "" : "; logs are in " + directories), e);
+        }
+    }
+
+    private void deleteOrWarn(Path directory) {
+        try {
+            Directories.delete(directory);
+        } catch (IOException e) {
+            warn("cannot delete " + directory + " (" + e + "); delete it yourself");
         }
     }
 
