@@ -26,6 +26,16 @@ public final class FreePorts {
     }
 
     /**
+     * Finds ports for a program that computes them from one number: the result plus each of these different offsets is
+     * a free port.
+     *
+     * @throws IOException if there are no such ports
+     */
+    public static int findBase(List<Integer> offsets) throws IOException {
+        return LoopbackPorts.findBase(offsets);
+    }
+
+    /**
      * Returns a peer list with free ports for the nodes 1 to {@code count}, in the format of {@link
      * ElectionBuilder#peers(String)}, such as {@code 1=127.0.0.1:20481,2=...}.
      *

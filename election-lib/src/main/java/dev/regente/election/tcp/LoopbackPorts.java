@@ -67,6 +67,25 @@ public final class LoopbackPorts {
     }
 
     /**
+     * Finds a number that gives a free port when any of these different offsets is added to it.
+     *
+     * @throws IOException if there is none
+     */
+    public static synchronized int findBase(List<Integer> offsets) throws IOException {
+        int start = ThreadLocalRandom.current().nextInt(HIGHEST - LOWEST);
+        for (int i = 0; i < HIGHEST - LOWEST; i++) {
+            int base = LOWEST + (start + i) % (HIGHEST - LOWEST);
+            List<Integer> ports = offsets.stream().map(offset -> base + offset).toList();
+            if (ports.stream().allMatch(port -> port >= LOWEST && port < HIGHEST)
+                    && ports.stream().allMatch(LoopbackPorts::tryReserve)) {
+                return base;
+            }
+        }
+        throw new IOException(
+                "cannot find free ports at the offsets " + offsets + " between " + LOWEST + " and " + HIGHEST);
+    }
+
+    /**
      * Finds {@code count} free ports, and returns a list of peers with the ids 1 to {@code count} on these ports. The
      * list has the format that an election's builder accepts: {@code 1=127.0.0.1:20481,2=...}
      *

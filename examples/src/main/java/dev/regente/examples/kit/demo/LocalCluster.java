@@ -85,13 +85,15 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Returns a port for node 1 such that all ports of the cluster are free. */
     public static int findFreeBasePort(int nodes) throws IOException {
-        Set<Integer> free = Set.copyOf(FreePorts.find(2 * ELECTION_PORT_OFFSET));
-        return free.stream()
-                .filter(port -> IntStream.range(port, port + nodes)
-                        .allMatch(each -> free.contains(each) && free.contains(each + ELECTION_PORT_OFFSET)))
-                .findFirst()
-                .orElseThrow(() -> new IOException(
-                        "found no free ports for " + nodes + " nodes; choose the first one with --port"));
+        List<Integer> offsets = IntStream.range(0, nodes)
+                .flatMap(node -> IntStream.of(node, node + ELECTION_PORT_OFFSET))
+                .boxed()
+                .toList();
+        try {
+            return FreePorts.findBase(offsets);
+        } catch (IOException e) {
+            throw new IOException("found no free ports for " + nodes + " nodes; choose the first one with --port", e);
+        }
     }
 
     /** Starts the process of a node that is not running. */

@@ -1,8 +1,11 @@
 package dev.regente.examples.kit.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.examples.kit.Messages;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,6 +18,19 @@ class LocalClusterIT {
         public static void main(String[] args) {
             System.out.println("--quota must be at least 1");
             System.exit(2);
+        }
+    }
+
+    /** Otherwise another test could take the port of a node that is restarting. */
+    @Test
+    void allPortsStayReserved() throws Exception {
+        int base = LocalCluster.findFreeBasePort(2);
+        Path file = Path.of(System.getProperty("java.io.tmpdir"), "regente-ports-" + System.getProperty("user.name"));
+        try (FileChannel locks = FileChannel.open(file)) {
+            for (int offset : List.of(0, 1, 1000, 1001)) {
+                assertThatThrownBy(() -> locks.tryLock(base + offset, 1, true))
+                        .isInstanceOf(OverlappingFileLockException.class);
+            }
         }
     }
 
