@@ -2,6 +2,7 @@ package dev.regente.examples.atm;
 
 import static dev.regente.examples.kit.Replies.OK;
 import static dev.regente.examples.kit.Replies.refused;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.examples.kit.Line;
@@ -66,6 +67,7 @@ class AtmBankIT {
     private final Set<String> unknown = new ConcurrentSkipListSet<>();
 
     private final AtomicInteger refused = new AtomicInteger();
+    private final AtomicInteger sums = new AtomicInteger();
     private final AtomicInteger repeated = new AtomicInteger();
     private final AtomicInteger staleWrites = new AtomicInteger();
     private final Map<String, Integer> faults = new TreeMap<>();
@@ -91,18 +93,20 @@ class AtmBankIT {
                 this::countStaleWrites,
                 new Messages("pt", AtmServerCommand.class))) {
             openAccounts(cluster);
+            Future<Void> auditor = threads.submit(this::checkTotal);
+            awaitNextSum(auditor);
             List<Future<Void>> clients = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
                 int number = i;
                 clients.add(threads.submit(() -> transfer(cluster, number)));
             }
-            Future<Integer> auditor = threads.submit(this::checkTotal);
+            await(() -> !acknowledged.isEmpty() || clients.stream().anyMatch(Future::isDone));
             injectFaults(cluster, auditor);
             over.set(true);
             for (Future<Void> each : clients) {
                 each.get();
             }
-            int sums = auditor.get();
+            auditor.get();
             int foundDone = compareBooks();
             System.out.printf(
                     "%d s: %d transfers acknowledged, %d refused, %d unknown (%d of them done), %d repeats;"
@@ -115,13 +119,13 @@ class AtmBankIT {
                     repeated.get(),
                     faults,
                     staleWrites.get(),
-                    sums);
+                    sums.get());
             assertThat(acknowledged.size() + refused.get())
                     .as("at least one of each who waits")
                     .isGreaterThanOrEqualTo(CLIENTS / 2);
             assertThat(acknowledged).isNotEmpty();
             assertThat(faults).isNotEmpty();
-            assertThat(sums).isPositive();
+            assertThat(sums.get()).isPositive();
         } finally {
             over.set(true);
             threads.shutdownNow();
@@ -195,18 +199,22 @@ class AtmBankIT {
     }
 
     /** Reads the shared file directly, not through a node. */
-    private int checkTotal() throws Exception {
+    private Void checkTotal() throws Exception {
         try (SharedStore store = new SharedStore(dir.resolve("atm.db").toString(), "atm")) {
-            int checks = 0;
             while (!over.get()) {
                 long sum =
                         store.read(db -> db.queryLong("SELECT SUM(cents) FROM accounts WHERE matricula LIKE '4000%'"));
                 assertThat(sum).isEqualTo(ACCOUNTS * EACH_CENTS);
-                checks++;
+                sums.incrementAndGet();
                 TimeUnit.MILLISECONDS.sleep(5);
             }
-            return checks;
+            return null;
         }
+    }
+
+    private void awaitNextSum(Future<?> auditor) {
+        int before = sums.get();
+        await("the total is checked", () -> sums.get() > before || auditor.isDone());
     }
 
     /** Kills and pauses nodes. The operating system pauses them where it can; otherwise they pause themselves. */
@@ -223,6 +231,7 @@ class AtmBankIT {
                 case 3 -> pause("coordinator paused shortly", cluster, leader, SHORT_PAUSE_MILLIS);
                 default -> kill("follower killed", cluster, other);
             }
+            awaitNextSum(auditor);
         }
     }
 
