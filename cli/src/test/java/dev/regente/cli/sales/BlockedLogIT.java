@@ -33,6 +33,7 @@ class BlockedLogIT {
             seller.login(SellerPage.ANA, "demo");
             seller.recordSale(Sale.datedToday(UUID.randomUUID(), "martins-1", "1.00"));
             assertThat(blocked).isDone();
+            released.complete(null);
         } finally {
             released.complete(null);
             System.setErr(standardError);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,11 @@ class ImportByIdIT {
     static void start() throws Exception {
         cluster = RealCluster.inThisProcess();
         sales(0, "login", "--cpf", "56789012345");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
     }
 
     private static String sales(int status, String... arguments) {

@@ -2,7 +2,6 @@ package dev.regente.cli.sales;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.bench.sales.SalesCluster;
-import dev.regente.cli.Main;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sales.client.model.NodeAddress;
 import dev.regente.sales.client.model.NodeStatus;
@@ -11,6 +10,7 @@ import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.client.model.TrustedAuthorities;
 import dev.regente.sales.client.model.TrustedNodes;
+import dev.regente.sales.server.ServerCommand;
 import dev.regente.support.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,12 +26,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
 
 /** Three real servers with the sample data. By default, each is a process with the class path of the test. */
 public final class RealCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     private final SalesCluster servers;
+    private final List<Thread> threads = new ArrayList<>();
     private final String scheme;
     private final TrustedAuthorities trust;
 
@@ -67,17 +69,24 @@ public final class RealCluster implements AutoCloseable {
     }
 
     /**
-     * Starts servers in this process, for tests that kill none: this is much faster. They run until the process ends,
-     * which may run several classes of tests: each has servers and data of its own.
+     * Starts servers in this process, for tests that kill none: this is much faster. Close the cluster, or
+     * they would write into the log that a later test of this process checks.
      */
     static RealCluster inThisProcess(String... more) throws Exception {
         Path parent = Files.createDirectories(Path.of("target", "servers"));
         Path directory = Files.createTempDirectory(parent, "");
         RealCluster cluster = new RealCluster(directory, "http", TrustedAuthorities.ofDefaultTrustStore(), more);
         for (int id = 3; id > 0; id--) {
-            String[] words = cluster.servers.buildServerArguments(directory, id).toArray(String[]::new);
-            Thread server = new Thread(() -> Main.main(words), "server-" + id);
+            String[] words = cluster.servers.buildServerArguments(directory, id).stream()
+                    .skip(1)
+                    .toArray(String[]::new);
+            Thread server = new Thread(
+                    () -> new CommandLine(new ServerCommand())
+                            .setCaseInsensitiveEnumValuesAllowed(true)
+                            .execute(words),
+                    "server-" + id);
             server.setDaemon(true);
+            cluster.threads.add(server);
             server.start();
         }
         cluster.awaitReady();
@@ -203,5 +212,7 @@ public final class RealCluster implements AutoCloseable {
     @Override
     public void close() {
         servers.close();
+        threads.forEach(Thread::interrupt);
+        Await.await("the servers have stopped", () -> threads.stream().noneMatch(Thread::isAlive));
     }
 }

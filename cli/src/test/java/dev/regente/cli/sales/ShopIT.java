@@ -32,7 +32,9 @@ class ShopIT extends PagesFixture {
     static void startServers() throws Exception {
         // it is about noon in this shop, so its date does not change during the tests
         ZoneOffset zone = ZoneOffset.ofHours(12 - LocalTime.now(ZoneOffset.UTC).getHour());
-        cluster = RealCluster.inThisProcess("--zone=" + zone);
+        // No server fails here. With the default timeout, a busy machine causes elections, which a login may not
+        // outlast.
+        cluster = RealCluster.inThisProcess("--zone=" + zone, "--timeout", "5s", "--preemption", "after-stable:6s");
         today = LocalDate.now(zone);
         manager = cluster.client();
         manager.login("56789012345", "demo");

@@ -3,6 +3,7 @@ package dev.regente.sales.server;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -55,9 +56,15 @@ public final class ServerCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println("node " + settings.id + " is ready: " + settings.http.listenUrl(node.httpPort()));
         out.flush();
-        String reason = node.whenFailed().join();
-        printError("node " + settings.id + " is exiting: " + reason);
-        node.close();
+        try (node) {
+            printError(
+                    "node " + settings.id + " is exiting: " + node.whenFailed().get());
+        } catch (InterruptedException e) {
+            // This is how a program that runs the command on one of its threads stops the server.
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
         return 1;
     }
 
