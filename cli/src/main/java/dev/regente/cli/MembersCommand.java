@@ -4,8 +4,10 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.Members;
 import dev.regente.election.Role;
+import dev.regente.election.picocli.DurationConverter;
 import dev.regente.election.picocli.SecurityOptions;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -76,6 +78,14 @@ public final class MembersCommand implements Callable<Integer> {
                 "With add: do the same, and also accept a node that reuses the number of a node whose disk was lost."
             })
     private boolean force;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description =
+                    "On a slow link or machine: the --timeout of the nodes. A connection may take four times as long.")
+    private Duration timeout;
 
     @Mixin
     private SecurityOptions security;
@@ -192,6 +202,9 @@ public final class MembersCommand implements Callable<Integer> {
         security.describe(builder);
         if (id != null) {
             builder.node(id);
+        }
+        if (timeout != null) {
+            builder.timeout(timeout);
         }
         return builder.members();
     }

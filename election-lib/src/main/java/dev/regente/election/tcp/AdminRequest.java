@@ -19,9 +19,6 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
     /** The node id that admin clients use. No real node has it. */
     public static final NodeId ASKER = NodeId.of(Integer.MAX_VALUE - 1);
 
-    /** Longer than the usual deadline of an inquiry, whose failure says more. */
-    private static final long TIMEOUT_SECONDS = 5;
-
     /**
      * The identity of an admin client, as seen by the node that receives its request.
      *
@@ -47,6 +44,8 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
      */
     public static String send(MeshConfig config, String text) throws MeshException, InterruptedException {
         AdminRequest question = new AdminRequest();
+        // Longer than the deadline of an inquiry, whose failure says more.
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(2 * config.times().greetingNanos()) + 1;
         try {
             EventLoop loop = new EventLoop("regente-question", question);
             try {
@@ -60,7 +59,7 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
                                 text,
                                 question.answer::complete,
                                 problem -> question.onFailure(new MeshException(problem)))));
-                return question.answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                return question.answer.get(seconds, TimeUnit.SECONDS);
             } finally {
                 loop.stop();
             }
@@ -71,7 +70,7 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
                     ? it
                     : new MeshException(e.getCause().getMessage());
         } catch (TimeoutException e) {
-            throw new MeshException("no answer within " + TIMEOUT_SECONDS + " s");
+            throw new MeshException("no answer within " + seconds + " s");
         }
     }
 
