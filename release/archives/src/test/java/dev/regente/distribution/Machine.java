@@ -55,6 +55,11 @@ final class Machine {
         return result.output();
     }
 
+    /** Makes the archive of classes for a command, unless a machine with the same installation has made it. */
+    void cacheClasses(String command) {
+        run("REGENTE_NO_BUILD= REGENTE_WAIT=1 REGENTE_PRINT=1 regente " + command);
+    }
+
     boolean succeeds(String commands) {
         return attempt(commands).status() == 0;
     }
@@ -77,7 +82,10 @@ final class Machine {
             shell.environment().put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
             shell.environment().put("HOME", "/root");
             shell.environment().put("LANG", "C.UTF-8");
-            shell.environment().put("REGENTE_NO_BUILD", "1"); // no archive of classes, which takes longer than it saves
+            // for a quick start, as in src/test/linux/systemctl
+            shell.environment().put("REGENTE_NO_BUILD", "1");
+            shell.environment().put("XDG_CACHE_HOME", "/site/cache");
+            shell.environment().put("REGENTE_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
             Process process = shell.start();
             process.getOutputStream().close();
             boolean exited = process.waitFor(Site.LIMIT.toSeconds(), TimeUnit.SECONDS);

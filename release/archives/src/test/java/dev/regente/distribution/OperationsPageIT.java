@@ -128,6 +128,7 @@ class OperationsPageIT {
     private Machine install(int id, int host) throws Exception {
         Machine machine = site.newMachine(host);
         machine.run(page.block("1. Install", id == 1 ? 1 : 2) + "echo a manager password >password.txt");
+        machine.cacheClasses("sales");
         site.name("sales-" + id + ".example.org", machine);
         return machine;
     }
@@ -286,8 +287,10 @@ class OperationsPageIT {
 
     /** Runs a block that changes the members on node 1, with its options as they were at the installation. */
     private String changeMembers(String heading, int number, String... values) {
-        return nodes.get(1)
-                .run(page.block(MEMBERS, 1, "PEERS=" + firstPeers.get(1)) + page.block(heading, number, values));
+        // the same timeout as in configure
+        String options =
+                page.block(MEMBERS, 1, "PEERS=" + firstPeers.get(1)).replace("set -- ", "set -- --timeout=2s ");
+        return nodes.get(1).run(options + page.block(heading, number, values));
     }
 
     private void add(int id) throws Exception {

@@ -79,6 +79,8 @@ final class Site implements AutoCloseable {
                 "eth0",
                 "netns",
                 Long.toString(machine.init()));
+        // With a new hardware address, connections to a replaced machine would time out until the ARP caches expire.
+        machine.run(String.format("ip link set eth0 address 02:00:00:00:00:%02x", host));
         machine.run("ip address add " + address + "/24 dev eth0; ip link set eth0 up; ln -s /site/regente* .");
         return machine;
     }
