@@ -206,6 +206,8 @@ public final class Browser {
         URI address = URI.create(url);
         if (address.getAuthority() != null) {
             visited.add(address.getScheme() + "://" + address.getAuthority());
+        } else if ("file".equals(address.getScheme())) {
+            visited.add("file://"); // all files share one storage
         }
         driver.get(url);
     }
