@@ -89,7 +89,7 @@ class ArchiveIT {
     /** The text of the Apache License is in LICENSE, and the public domain needs none. */
     @Test
     void everyLibraryIsListedAndHasTheTextOfItsLicence() throws Exception {
-        Matcher library = Pattern.compile("(.*) \\(([\\w.]+):(\\S+):(\\S+) - ")
+        Matcher library = Pattern.compile("(.*) \\(([\\w.-]+):(\\S+):(\\S+) - ")
                 .matcher(Files.readString(archive.resolve("THIRD-PARTY.txt")));
         String notice = Files.readString(archive.resolve("NOTICE"));
         List<Path> listed = new ArrayList<>();
