@@ -60,6 +60,7 @@ public final class AlgorithmCatalog {
             "list-ring",
             "ring election in which one message collects all node ids (Tanenbaum and van Steen)",
             createOneLeaderClaim(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.SYNCHRONY, Assumption.ONE_STARTER),
+            false,
             (settings, initial, nodes) -> new ListRing(settings, initial, Math.max(RingMessage.MOST_IDS, nodes)));
 
     /**
@@ -106,12 +107,14 @@ public final class AlgorithmCatalog {
                     "chang-roberts",
                     "ring election that forwards only larger ids; all nodes compete (Chang and Roberts 1979, version of Coulouris et al.)",
                     NO_FAILURES,
+                    false,
                     (settings, initial, nodes) ->
                             new ChangRoberts(settings, ChangRoberts.Variant.ALL_COMPETE, initial)),
             new ClassicRingAlgorithm(
                     "chang-roberts-starters",
                     "ring election that forwards only larger ids; only initiators compete (Chang and Roberts 1979, version of Tel)",
                     ORDERED_RING,
+                    true,
                     (settings, initial, nodes) ->
                             new ChangRoberts(settings, ChangRoberts.Variant.STARTERS_COMPETE, initial)),
             defineRing(

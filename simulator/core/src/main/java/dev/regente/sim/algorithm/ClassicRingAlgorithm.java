@@ -30,8 +30,14 @@ import java.util.TreeMap;
  * without failures they neither acknowledge nor skip, so that the message counts match those in the published papers.
  *
  * @param claims the properties that the algorithm guarantees, each with the assumptions that it needs
+ * @param onlyStartersCompete whether a node whose timer starts an election during another one can win beside its winner
  */
-record ClassicRingAlgorithm(String name, String description, Map<String, Set<Assumption>> claims, KernelFactory kernel)
+record ClassicRingAlgorithm(
+        String name,
+        String description,
+        Map<String, Set<Assumption>> claims,
+        boolean onlyStartersCompete,
+        KernelFactory kernel)
         implements SimulatedAlgorithm {
     /** Creates the kernel of one node. */
     @FunctionalInterface
@@ -76,7 +82,8 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
         claims.forEach((property, assumptions) -> {
             Set<Assumption> all = EnumSet.of(Assumption.ACCURATE_DETECTOR);
             all.addAll(assumptions);
-            if (!scenario.cluster().detector().oracle()) {
+            // An oracle does not hold back the timer of a node that knows no leader.
+            if (onlyStartersCompete || !scenario.cluster().detector().oracle()) {
                 all.addAll(List.of(Assumption.SYNCHRONY, Assumption.CLOCK_BOUND));
             }
             withSkipping.put(property, all);

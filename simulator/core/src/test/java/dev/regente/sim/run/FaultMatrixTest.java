@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -79,5 +80,22 @@ class FaultMatrixTest {
                 }
             }
         }
+    }
+
+    /** A clock that jumps makes a node start an election while another one is under way. */
+    @Test
+    void lateStarterIsOutsideTheAssumptionsEvenWithAPerfectDetector() {
+        String text = """
+                seed: 448996806
+                until: 14s
+                cluster: { algorithm: chang-roberts-starters, safety: classic, detector: perfect, nodes: 7 }
+                network: { latency: { uniform: [1ms, 20ms] } }
+                faults: [{ every: { exponential: 60ms }, pick: { jump-clock: 1 }, lasting: { uniform: [10ms, 1200ms] }, until: 400ms }]
+                """;
+        ScenarioRun.Outcome outcome = new ScenarioRun(ScenarioYaml.read("matrix", text))
+                .run(Choices.unrecorded(448996806), List.of(), MOST_EVENTS);
+
+        assertThat(outcome.violations()).isEmpty();
+        assertThat(outcome.findings().toString()).contains("one-leader-at-a-time", "clock-bound");
     }
 }
