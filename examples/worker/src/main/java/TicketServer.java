@@ -1,5 +1,4 @@
 import dev.regente.election.Election;
-import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.FencingGuard;
 import dev.regente.election.fencing.FileGuard;
 import dev.regente.election.fencing.StaleTokenException;
@@ -33,7 +32,6 @@ public final class TicketServer {
                 .node(self)
                 .peers(peers)
                 .data(shared.resolve("tickets" + self))
-                .onElected(lead -> guard.seal(lead.token()))
                 .build()
                 .start();
     }
@@ -70,14 +68,16 @@ public final class TicketServer {
     private synchronized String issueTicketOrRedirect() throws IOException {
         try {
             AtomicLong number = new AtomicLong();
-            election.runIfLeader(token -> number.set(guard.call(token, this::takeNumber)));
-            return "your number is " + number;
-        } catch (NotLeaderException | StaleTokenException e) {
-            return election.leadership()
-                    .leader()
-                    .map(leader -> "ask the leader at port " + (basePort + leader.number()))
-                    .orElse("nobody leads now, ask again");
+            if (election.tryAsLeader(token -> number.set(guard.call(token, this::takeNumber)))) {
+                return "your number is " + number;
+            }
+        } catch (StaleTokenException e) {
+            // This node was replaced after the check, and the new leader has issued a number.
         }
+        return election.leadership()
+                .leader()
+                .map(leader -> "ask the leader at port " + (basePort + leader.number()))
+                .orElse("nobody leads now, ask again");
     }
 
     /**

@@ -1,8 +1,6 @@
 import dev.regente.election.Election;
-import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.FencingGuard;
 import dev.regente.election.fencing.FileGuard;
-import dev.regente.election.fencing.StaleTokenException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -14,27 +12,24 @@ public final class Worker {
         String peers = args[1];
         Path shared = Path.of(args[2]);
         FencingGuard guard = FileGuard.open(shared.resolve("guard"));
+        StandardOpenOption[] append = {StandardOpenOption.CREATE, StandardOpenOption.APPEND};
         Election election = Election.builder("workers")
                 .node(self)
                 .peers(peers)
                 .data(shared.resolve("node" + self))
-                .onElected(lead -> {
+                .whileLeader(lead -> {
                     guard.seal(lead.token());
                     System.out.println("elected, token " + lead.token());
+                    String line = lead.token() + " " + self + "\n";
+                    while (!lead.isStopRequested()) {
+                        guard.run(lead.token(), () -> Files.writeString(shared.resolve("work.txt"), line, append));
+                        Thread.sleep(20);
+                    }
                 })
                 .onRevoked((lead, reason) -> System.out.println("revoked, token " + lead.token() + ": " + reason))
                 .build()
                 .start();
         Runtime.getRuntime().addShutdownHook(new Thread(election::close));
-        StandardOpenOption[] append = {StandardOpenOption.CREATE, StandardOpenOption.APPEND};
-        while (true) {
-            try {
-                election.runIfLeader(token -> guard.run(
-                        token, () -> Files.writeString(shared.resolve("work.txt"), token + " " + self + "\n", append)));
-            } catch (NotLeaderException | StaleTokenException e) {
-                // Another node is the leader and does the work.
-            }
-            Thread.sleep(20);
-        }
+        Thread.sleep(Long.MAX_VALUE); // stands for the rest of your server
     }
 }

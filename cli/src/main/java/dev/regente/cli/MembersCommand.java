@@ -33,8 +33,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  ${COMMAND-FULL-NAME} members --peers 1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101 --key cluster.key",
-            "  ${COMMAND-FULL-NAME} add 4=10.0.0.4:7101 --peers ...    first start node 4 with /observer after its"
-                    + " address",
+            "  ${COMMAND-FULL-NAME} add 4=10.0.0.4:7101 --peers ...    first start node 4; with --join it adds itself",
             "  ${COMMAND-FULL-NAME} remove 2 --peers ...               a leader transfers leadership first",
             "  ${COMMAND-FULL-NAME} move 3=10.0.0.9:7101 --peers ...   node 3 keeps its disk, but has a new address",
             "You can interrupt a change and repeat the command.",

@@ -1,5 +1,6 @@
 package dev.regente.cli;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -28,6 +29,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The example of the embedding guide: the guide shows the project unchanged, and the project works. */
 class EmbeddingExampleIT {
@@ -98,6 +101,30 @@ class EmbeddingExampleIT {
         String lastWriter = lines.get(lines.size() - 1).replaceAll(".* ", "");
         assertThat(lastWriter).isNotEqualTo("" + first);
         assertThat(Files.readString(directory.resolve("out" + lastWriter))).contains("elected, token " + tokens.last());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            README.md                       | I lead, with token
+            README.pt-BR.md                 | I lead, with token
+            docs/library/embedding-guide.md | Callers go to: https://orders-1.example.org
+            """)
+    void firstProgramOfAPageLeads(String page, String line) throws Exception {
+        String peers = FreePorts.peers(1);
+        String program = Files.readString(Checkout.ROOT.resolve(page))
+                .split("```java\n", 2)[1]
+                .split("```", 2)[0]
+                .replaceFirst("1=127[^\"]*", peers);
+        Files.writeString(directory.resolve("Program.java"), program);
+        String classPath = System.getProperty("java.class.path");
+        if (program.contains("cluster.key")) {
+            start(1, classPath, Main.class.getName(), "key", "cluster.key");
+            assertThat(processes.get(1).waitFor()).isZero();
+        }
+        start(1, classPath, "Program.java", "1", peers);
+        Path output = directory.resolve("out1");
+        await(() -> Files.readString(output).contains(line) || !processes.get(1).isAlive());
+        assertThat(output).content().contains(line);
     }
 
     /** Asks all nodes for numbers while the leader is killed. */
@@ -184,7 +211,7 @@ class EmbeddingExampleIT {
                 classPath,
                 program));
         words.addAll(List.of(arguments));
-        ProcessBuilder node = new ProcessBuilder(words);
+        ProcessBuilder node = new ProcessBuilder(words).directory(directory.toFile());
         processes.put(
                 id,
                 node.redirectErrorStream(true)

@@ -2,6 +2,9 @@ package dev.regente.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.Election;
+import dev.regente.election.Lead;
+import dev.regente.election.kubernetes.KubernetesLeases;
 import dev.regente.support.KubeApiServer;
 import dev.regente.support.MariaDb;
 import java.io.IOException;
@@ -43,7 +46,27 @@ class LeaseStoreCommandsIT {
         processes.forEach(process -> process.destroyForcibly().onExit().join());
     }
 
+    /** The example of {@link KubernetesLeases} and its page. It needs a process, because it reads the environment. */
+    static final class Example {
+        public static void main(String[] arguments) throws Exception {
+            Election.builder("orders")
+                    .register(KubernetesLeases.inCluster())
+                    .whileLeader(lead -> work(lead))
+                    .build()
+                    .start();
+            Thread.sleep(Long.MAX_VALUE);
+        }
+
+        private static void work(Lead lead) {
+            System.out.println("works with " + lead.token());
+        }
+    }
+
     private Process start(String... arguments) throws IOException {
+        return start(Main.class, arguments);
+    }
+
+    private Process start(Class<?> program, String... arguments) throws IOException {
         List<String> words = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         words.addAll(List.of(
@@ -51,7 +74,7 @@ class LeaseStoreCommandsIT {
                 "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Main.class.getName()));
+                program.getName()));
         words.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectErrorStream(true)
@@ -80,6 +103,7 @@ class LeaseStoreCommandsIT {
             environment.put(
                     "KUBECONFIG", server.directory().resolve("kubeconfig").toString());
             environment.put("HOSTNAME", "pod-a");
+            Process example = start(Example.class);
             Process first = start("run", "--kubernetes", "--lease=5s", "--", "sh", "-c", PRINTS + "exec sleep 600");
             awaitOutput(first, "runs on 1 with 1");
             assertThat(server.runKubectl("get", "lease", "regente")).contains("pod-a_n1");
@@ -89,6 +113,7 @@ class LeaseStoreCommandsIT {
             first.destroy();
             awaitOutput(second, "{\"event\":\"elected\",\"node\":2");
             assertThat(first.waitFor()).isEqualTo(143);
+            awaitOutput(example, "works with ");
         }
     }
 

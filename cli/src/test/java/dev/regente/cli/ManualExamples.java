@@ -6,14 +6,8 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.regente.election.Attachment;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
-import dev.regente.election.ElectionNode;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Eligibility;
-import dev.regente.election.JdbcRegister;
-import dev.regente.election.Lead;
-import dev.regente.election.NotLeaderException;
-import dev.regente.election.Preemption;
-import dev.regente.election.Security;
 import dev.regente.election.fencing.FencingGuard;
 import dev.regente.election.fencing.FencingHeader;
 import dev.regente.election.fencing.FileGuard;
@@ -24,17 +18,11 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
-import dev.regente.election.observe.Counters;
-import dev.regente.election.observe.ElectionHttp;
 import dev.regente.election.observe.EventJson;
-import dev.regente.election.observe.EventLog;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
-import dev.regente.sim.core.Conditions;
-import dev.regente.sim.core.Latency;
 import dev.regente.sim.core.Program;
-import dev.regente.sim.core.Simulation;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
@@ -50,20 +38,14 @@ import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** Examples of the manual, for the compiler to check; see {@link PageExamplesTest}. Nothing calls them. */
+/** Later examples of the pages, for the compiler to check; see {@link PageExamplesTest}. Nothing calls them. */
 @SuppressWarnings({"UnusedVariable", "UnusedMethod", "DoNotCallSuggester", "try"})
 abstract class ManualExamples {
     /** The reader's own code. */
     interface Application {
-        void start(long token);
-
-        void stop();
-
         boolean isWarm();
 
         void handle(Notice notice);
-
-        void move(int direction);
     }
 
     record LogMessage() {}
@@ -76,13 +58,7 @@ abstract class ManualExamples {
 
     record NeedsTerm(long term) implements Notice {}
 
-    abstract void begin(String shard, long token);
-
-    abstract void end(String shard);
-
     abstract void insert(Connection connection, String order) throws SQLException;
-
-    abstract int nextStep();
 
     static Kernel<LogMessage> myKernel(NodeId node) {
         throw new UnsupportedOperationException();
@@ -92,15 +68,6 @@ abstract class ManualExamples {
         return List.of();
     }
 
-    void database(DataSource dataSource, Application worker) throws Exception {
-        try (Election election = Election.builder("orders")
-                .register(JdbcRegister.of(dataSource))
-                .onElected(lead -> worker.start(lead.token()))
-                .onRevoked((lead, reason) -> worker.stop())
-                .build()
-                .start()) {}
-    }
-
     void eligibility(ElectionBuilder builder, Connection connection, Application cache) throws Exception {
         builder.eligibleWhen(() -> {
             if (!connection.isValid(1)) {
@@ -108,25 +75,6 @@ abstract class ManualExamples {
             }
             return cache.isWarm() ? Eligibility.eligible() : Eligibility.notEligible("cold cache");
         });
-    }
-
-    void manyElections(List<String> shards) throws Exception {
-        ElectionNode node = Election.builder("orders")
-                .node(1)
-                .peers("1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101")
-                .data(Path.of("data/n1"))
-                .security(Security.key(Path.of("cluster.key")))
-                .preemption(Preemption.afterStable(Duration.ofSeconds(3)))
-                .buildNode()
-                .start();
-
-        for (String shard : shards) {
-            node.election(shard)
-                    .spread()
-                    .onElected(lead -> begin(shard, lead.token()))
-                    .onRevoked((lead, reason) -> end(shard))
-                    .open();
-        }
     }
 
     void attachment(
@@ -155,10 +103,11 @@ abstract class ManualExamples {
     }
 
     void fencing(ElectionBuilder builder, Election election, FencingGuard guard) throws Exception {
-        builder.onElected(lead -> guard.seal(lead.token()));
-        Lead lead = election.lead().orElseThrow();
-        election.runIfLeader(token -> guard.run(token, () -> {}));
-        lead.execute(token -> guard.run(token, () -> {}));
+        builder.whileLeader(lead -> {
+            guard.seal(lead.token());
+            guard.run(lead.token(), () -> {});
+        });
+        election.tryAsLeader(token -> guard.run(token, () -> {}));
     }
 
     void files(long token, Path export, String text) throws Exception {
@@ -199,47 +148,12 @@ abstract class ManualExamples {
         }
     }
 
-    void observability(ElectionBuilder builder) throws Exception {
-        Counters counters = new Counters();
-        Election election = builder.metrics(counters)
-                .listener(EventLog.open(Path.of("logs/election.jsonl"), 1, 10_000_000, 4))
-                .build();
-        ElectionHttp http = ElectionHttp.start(election, counters, 8080);
-        election.start();
-    }
-
     void processes(Path directory) throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3, id -> List.of("./my-server", "--id", "" + id))) {
             cluster.startAll();
             cluster.kill(3);
             cluster.start(3);
         }
-    }
-
-    void lift(Election election, FencingGuard guard, Application motor) throws Exception {
-        while (true) {
-            try {
-                election.runIfLeader(token -> {
-                    int direction = guard.call(token, this::nextStep); // milliseconds: reads and writes the file
-                    motor.move(direction); // one floor, outside the guard
-                });
-            } catch (NotLeaderException | StaleTokenException e) {
-                // another node moves the lift
-            }
-            Thread.sleep(500);
-        }
-    }
-
-    void engine(Program program, Checker checker) throws Exception {
-        Conditions world = Conditions.calm(3)
-                .with(new Conditions.Network(
-                        new Latency.Uniform(500_000, 5_000_000), 10_000, 1_000, 500, 5_000_000_000L, true))
-                .with(new Conditions.Clocks(200_000, 50_000_000));
-        Simulation run = new Simulation(world, program, Choices.seeded(42)).watch(checker);
-        run.at(2_000_000_000L, s -> s.crash(NodeId.of(3), false));
-        run.at(4_000_000_000L, s -> s.restart(NodeId.of(3)));
-        run.run(10_000_000_000L);
-        System.out.println(run.violations() + " " + run.fingerprint());
     }
 
     public static final class MySystem implements SystemUnderTest {

@@ -64,7 +64,6 @@ class PublicApiTest {
         }
         assertThat(Files.readAllLines(GOLDEN))
                 .as("docs/api.txt; if the change is meant: mvn -pl cli -am test -Dtest=PublicApiTest"
-                        + " -Dsurefire.failIfNoSpecifiedTests=false"
                         + " -Dregente.api.rewrite=true")
                 .isEqualTo(lines);
     }

@@ -17,14 +17,15 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * try (Election election = Election.builder("orders")
- *         .node(1)
- *         .peers("1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101")
- *         .data(Path.of("data/n1"))
- *         .onElected(lead -> worker.start(lead.token()))
- *         .onRevoked((lead, reason) -> worker.stop())
+ *         .node(self)                             // 1, 2 or 3
+ *         .peers(peers)                           // "1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101"
+ *         .data(directory)
+ *         .security(Security.key(keyFile))        // made by "regente key"
+ *         .whileLeader(lead -> work(lead))        // lasting work
  *         .build()
  *         .start()) {
- *     election.runIfLeader(token -> orders.write(order, token));
+ *     ...
+ *     election.tryAsLeader(token -> write(order, token));     // a single action
  * }
  * }</pre>
  *

@@ -249,7 +249,7 @@ public final class ElectionBuilder {
 
     /**
      * Tells the other nodes the address of this node's application, so that they can send callers to the leader:
-     * {@link Election#leaderService}.
+     * {@link Election#leaderService}. That needs connections between the nodes, which on Kubernetes need a key.
      *
      * @param address the URL of the application, such as {@code https://orders-2.example.org:8443}
      */

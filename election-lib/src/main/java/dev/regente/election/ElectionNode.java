@@ -12,16 +12,20 @@ import java.util.Optional;
  * the tasks of a cluster can be spread over its nodes.
  *
  * <pre>{@code
- * try (ElectionNode node = Election.builder("orders")
- *         .node(1)
- *         .peers("1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101")
- *         .data(Path.of("data/n1"))
- *         .buildNode()
- *         .start()) {
- *     for (String duty : duties) {
- *         node.election(duty).spread().onElected(lead -> begin(duty, lead)).onRevoked((lead, why) -> end(duty)).open();
- *     }
- *     ...
+ * ElectionNode node = Election.builder("orders")
+ *         .node(self)                             // 1, 2 or 3
+ *         .peers(peers)                           // "1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101"
+ *         .data(directory)
+ *         .security(Security.key(keyFile))        // made by "regente key"
+ *         .preemption(Preemption.afterStable(Duration.ofSeconds(3)))  // a returning node gets its share back
+ *         .buildNode()                            // instead of build()
+ *         .start();
+ *
+ * for (String shard : shards) {
+ *     node.election(shard)
+ *             .spread()                           // each node is the preferred leader of its share
+ *             .whileLeader(lead -> work(shard, lead))
+ *             .open();                            // returns an Election
  * }
  * }</pre>
  *

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * a row, and the instance that holds the row leads. The candidates also discover each other through the database.
  *
  * <pre>{@code
- * Election.builder("orders").register(JdbcRegister.of(database)).onElected(...).build().start();
+ * Election.builder("orders").register(JdbcRegister.of(dataSource)).whileLeader(lead -> work(lead)).build().start()
  * }</pre>
  *
  * <p>Immutable. At the first use of the {@code DataSource}, the tables are looked up in the current schema of its

@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * JdbcGuard guard = JdbcGuard.of("orders");
  * guard.prepare(database);                               // once at start: table and row
- * guard.seal(database, lead.token());                    // when elected, before any read: shuts out older leaders
- * guard.inTransaction(database, lead.token(), connection -> insert(connection, order));
+ * builder.whileLeader(lead -> {
+ *     guard.seal(database, lead.token());                // before any read: shuts out older leaders
+ *     guard.inTransaction(database, lead.token(), connection -> insert(connection, order));
+ *     ...
+ * });
  * }</pre>
  *
  * <p>On PostgreSQL, transactions under one token run concurrently ({@code FOR SHARE}). Elsewhere the row is updated by

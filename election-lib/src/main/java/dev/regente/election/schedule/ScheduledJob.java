@@ -29,8 +29,10 @@ import org.jspecify.annotations.Nullable;
  * job, and calls {@link #runDue} about once a second:
  *
  * <pre>{@code
- * ScheduledJob report = ScheduledJob.of(
- *         "nightly-report", Schedule.every(Duration.ofDays(1)), SlotStore.inDatabase(database), (slot, token) -> report(slot));
+ * ScheduledJob report = ScheduledJob.of("nightly-report",
+ *         Schedule.every(Duration.ofDays(1), Duration.ofHours(2)),       // 02:00 UTC
+ *         SlotStore.inDatabase(database),
+ *         (slot, token) -> report(slot));
  * executor.scheduleWithFixedDelay(() -> report.runDue(election), 0, 1, TimeUnit.SECONDS);
  * }</pre>
  *

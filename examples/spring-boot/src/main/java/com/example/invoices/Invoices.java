@@ -35,7 +35,7 @@ public class Invoices {
     @LeaderOnly(catchUp = 10)
     public void write() throws IOException {
         Instant due = CurrentSlot.get().orElseGet(Instant::now);
-        election.runIfLeader(token -> guard.run(
+        election.tryAsLeader(token -> guard.run(
                 token,
                 () -> Files.writeString(
                         file,

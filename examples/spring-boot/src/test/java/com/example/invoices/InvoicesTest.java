@@ -2,12 +2,8 @@ package com.example.invoices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.Mockito.doThrow;
-import static org.mockito.Mockito.mock;
 
 import dev.regente.election.LeaderElection;
-import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.testing.FakeElection;
 import java.nio.file.Path;
@@ -36,12 +32,9 @@ class InvoicesTest {
         assertThatThrownBy(older::write).isInstanceOf(StaleTokenException.class);
     }
 
-    /** The same with Mockito, for teams that use it. */
     @Test
     void followerWritesNothing() throws Exception {
-        LeaderElection election = mock(LeaderElection.class);
-        doThrow(new NotLeaderException("node 2 does")).when(election).runIfLeader(any());
-        assertThatThrownBy(() -> invoices(election).write()).isInstanceOf(NotLeaderException.class);
+        invoices(FakeElection.following()).write();
         assertThat(directory.resolve("invoices.txt")).doesNotExist();
     }
 }

@@ -160,8 +160,8 @@ class AnyProgramPageIT {
         String before = peers();
         install(4);
         nodes.get(1).run("scp cluster.key root@10.0.0.4:/root/");
-        startService(4, peers() + "/observer");
-        startNodeForCron(4, peers() + "/observer");
+        startService(4, peers());
+        startNodeForCron(4, peers());
         Work leader = awaitWorkAfter(0);
         String commands = page.block("Other machines", 1, "PEERS=" + before, "OLD=" + leader.node());
         assertThat(nodes.get(4).run(commands)).contains("voters: 3");

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * a leader. It needs the RBAC verbs {@code get}, {@code create} and {@code update} on {@code leases}.
  *
  * <pre>{@code
- * Election.builder("orders").register(KubernetesLeases.inCluster()).onElected(...).build().start();
+ * Election.builder("orders").register(KubernetesLeases.inCluster()).whileLeader(lead -> work(lead)).build().start();
  * }</pre>
  *
  * <p>With {@code security(Security.key(file))} the candidates also connect to each other, and notice a killed leader at

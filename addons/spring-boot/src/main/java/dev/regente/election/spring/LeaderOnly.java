@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
  * <pre>{@code
  * @Scheduled(cron = "0 0 2 * * *", zone = "UTC")
  * @LeaderOnly
- * void nightlyReport() { ... }
+ * void nightly() { ... }
  * }</pre>
  *
  * <p>With a {@code cron} or {@code fixedRate} schedule, each {@linkplain Schedule slot} happens once in the whole

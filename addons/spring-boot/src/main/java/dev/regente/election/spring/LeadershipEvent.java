@@ -9,11 +9,12 @@ import dev.regente.election.RevokeReason;
  *
  * <pre>{@code
  * @EventListener
- * void begin(LeadershipEvent.Elected event) { worker.start(event.lead().token()); }
+ * void report(LeadershipEvent.Elected event) { log.info("elected, token {}", event.lead().token()); }
  * }</pre>
  *
  * <p>Listeners are called one after the other, in the order of the changes. If a listener for {@link Elected} throws an
- * exception, this node gives up the leadership, so that another node does the work.
+ * exception, this node gives up the leadership, so that another node does the work. Give lasting work to a {@link
+ * LeaderOnly} component instead, because the next leader does not wait for a listener.
  */
 public sealed interface LeadershipEvent {
     /**

@@ -5,7 +5,7 @@ package dev.regente.election.spring;
  *
  * <pre>{@code
  * @Transactional
- * public void ship(Order order) {
+ * public void ship(long order) {
  *     fence.atCommit("orders");
  *     ...
  * }

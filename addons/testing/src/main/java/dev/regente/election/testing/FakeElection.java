@@ -24,10 +24,10 @@ import java.util.function.Consumer;
  *
  * <pre>{@code
  * FakeElection election = FakeElection.leading();       // with the token 7
- * Billing billing = new Billing(election, guard);
- * billing.tick();
+ * election.tryAsLeader(tokens::add);
  * election.follow(2);                                   // node 2 leads now
- * billing.tick();
+ * election.tryAsLeader(tokens::add);
+ * assertEquals(List.of(7L), tokens);
  * }</pre>
  *
  * <p>Thread-safe. The callbacks {@link #onElected} and {@link #onRevoked} run at once, on the thread that changes the

@@ -2,22 +2,26 @@ package dev.regente.election.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Service;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 /** The unit tests that the manual's page on testing shows. */
 class ManualExamplesTest {
     /** The reader's own code. */
-    interface Worker {
-        void start(long token);
-
-        void stop();
+    private static void work(Lead lead, BlockingQueue<Long> written) throws InterruptedException {
+        written.add(lead.token());
+        new CountDownLatch(1).await();
     }
 
     private static String target(LeaderElection election) {
@@ -25,17 +29,24 @@ class ManualExamplesTest {
     }
 
     @Test
-    void workerRunsOnlyWhileThisNodeLeads() {
-        Worker worker = mock(Worker.class);
-        FakeElection election = FakeElection.following()
-                .onElected(lead -> worker.start(lead.token()))
-                .onRevoked((lead, reason) -> worker.stop());
+    void workerRunsOnlyWhileThisNodeLeads() throws Exception {
+        BlockingQueue<Long> written = new LinkedBlockingQueue<>();
+        FakeElection election = FakeElection.following().whileLeader(lead -> work(lead, written));
 
-        election.lead(5);
-        verify(worker).start(5);
+        election.lead(5); // this node is elected, with token 5
+        assertEquals(5, written.take());
 
+        election.stopGracefully();
+    }
+
+    @Test
+    void singleActionRunsOnlyWhileThisNodeLeads() {
+        List<Long> tokens = new ArrayList<>();
+        FakeElection election = FakeElection.leading();
+        election.tryAsLeader(tokens::add);
         election.follow(2);
-        verify(worker).stop();
+        election.tryAsLeader(tokens::add);
+        assertEquals(List.of(7L), tokens);
     }
 
     @Test

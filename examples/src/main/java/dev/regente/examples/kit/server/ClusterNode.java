@@ -5,7 +5,6 @@ import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionStartException;
 import dev.regente.election.Lead;
 import dev.regente.election.Leadership;
-import dev.regente.election.RevokeReason;
 import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.kernel.Roster;
 import dev.regente.examples.kit.HostPort;
@@ -62,9 +61,9 @@ public final class ClusterNode implements AutoCloseable {
                 .heartbeat(lease.dividedBy(HEARTBEATS_PER_LEASE))
                 .timeout(lease)
                 .lease(lease)
-                .onElected(this::activate)
+                .whileLeader(this::coordinate)
                 .stepDownWhenOnElectedFails(Duration.ofMillis(200), Duration.ofSeconds(2))
-                .onRevoked(this::deactivate)
+                .onRevoked((lead, reason) -> log.writeMessage("log.revoked", reason, lead.token()))
                 .build();
     }
 
@@ -88,22 +87,24 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * Makes this node active after it has been elected. The node first commits a transaction that stores its fencing
+     * Keeps this node active for as long as it leads. The node first commits a transaction that stores its fencing
      * token in the database, so that former leaders can no longer write. Only then does it serve requests. If the
      * transaction fails, the node gives up the leadership.
      */
-    private void activate(Lead lead) {
+    private void coordinate(Lead lead) throws InterruptedException {
         store.write(lead.token(), db -> {
             service.prepareDatabase(db);
             return true;
         });
         activeLead = lead;
-        log.writeMessage("log.elected", lead.token());
-    }
-
-    private void deactivate(Lead lead, RevokeReason reason) {
-        activeLead = null;
-        log.writeMessage("log.revoked", reason, lead.token());
+        try {
+            log.writeMessage("log.elected", lead.token());
+            while (!lead.isStopRequested()) {
+                Thread.sleep(1_000); // the threads of the clients do the work
+            }
+        } finally {
+            activeLead = null;
+        }
     }
 
     private Lead requireLead() {
