@@ -191,6 +191,14 @@ public final class Expectations implements Checker {
         return results;
     }
 
+    /** Returns each {@code leads-to} that the run has not tested: its first condition never came, or it ended too early. */
+    public List<String> listUntested(World world) {
+        return all.stream()
+                .filter(each -> !legacy && each instanceof LeadsTo goal && goal.isUntested(world))
+                .map(each -> each.text)
+                .toList();
+    }
+
     /** Returns why each {@code eventually} among the results is not met, by the text of the expectation. */
     public Map<String, List<String>> explain(List<Result> results, World world) {
         Map<String, List<String>> reasons = new TreeMap<>();
@@ -381,6 +389,11 @@ public final class Expectations implements Checker {
 
         private long metSince;
 
+        /** Whether the cluster has looked healthy ever since a crash. As in {@link Recovers}, that must last. */
+        private boolean isCarriedOver;
+
+        private boolean trueAtDeadline;
+
         LeadsTo(Expect.LeadsTo goal) {
             super(goal.toString());
             this.goal = goal;
@@ -389,8 +402,20 @@ public final class Expectations implements Checker {
         @Override
         void check(World world) {
             if (since != NEVER && world.now() > since + goal.withinNanos()) {
-                held = false;
-            } else if (isTrue(goal.to(), world)) {
+                if (!isCarriedOver || !trueAtDeadline) {
+                    held = false;
+                    return;
+                }
+                metAt = since + goal.withinNanos();
+                since = NEVER;
+                isCarriedOver = false;
+            }
+            boolean isReached = isTrue(goal.to(), world);
+            isCarriedOver = isReached && (isCarriedOver || (since == NEVER && beginsWithCrash(world)));
+            if (isCarriedOver) {
+                since = Math.min(since, world.now());
+                trueAtDeadline = propositions.willHold(goal.to(), world, since + goal.withinNanos());
+            } else if (isReached) {
                 if (metAt != world.now() && (since != NEVER || isTrue(goal.from(), world))) {
                     metAt = world.now();
                     metSince = Math.min(since, metAt);
@@ -401,16 +426,32 @@ public final class Expectations implements Checker {
             }
         }
 
+        private boolean beginsWithCrash(World world) {
+            return saysClusterWorks(goal.to())
+                    && goal.from().name().equals("crashed")
+                    && !goal.from().negated()
+                    && isTrue(goal.from(), world);
+        }
+
+        boolean isUntested(World world) {
+            return held == null
+                    && !isCarriedOver
+                    && isMetAtEnd(world)
+                    && (metAt == NEVER || (since != NEVER && saysClusterWorks(goal.to())));
+        }
+
         @Override
         void onFault(Occurrence fault) {
-            if (metAt == fault.atNanos() && saysClusterWorks(goal.to())) {
+            if (isCarriedOver && fault.atNanos() <= since + goal.withinNanos()) {
+                since = fault.atNanos(); // the cluster gets the whole time for a further fault
+            } else if (metAt == fault.atNanos() && saysClusterWorks(goal.to())) {
                 since = metSince;
             }
         }
 
         @Override
         boolean isMetAtEnd(World world) {
-            return since == NEVER || world.now() <= since + goal.withinNanos();
+            return since == NEVER || world.now() <= since + goal.withinNanos() || (isCarriedOver && trueAtDeadline);
         }
     }
 

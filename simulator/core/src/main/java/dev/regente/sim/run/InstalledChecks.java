@@ -79,6 +79,10 @@ final class InstalledChecks {
 
     /** Throws a {@link ScenarioException} if the scenario names a check that does not apply to the system. */
     void requireAll() {
+        if (!legacy && LibrarySettings.skipsClassicExpectations(scenario)) {
+            throw new ScenarioException("expect.classic cannot be checked: it needs cluster.safety: classic (here: "
+                    + scenario.cluster().safety() + ")");
+        }
         for (Use use : uses) {
             if (!legacy && !isChecked(use.what().name())) {
                 throw createRefusal(use.what().name());

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs a scenario in the simulator and returns the outcome. One instance can run the scenario any number of times; each
@@ -94,7 +95,7 @@ public final class ScenarioRun {
             return violations.isEmpty() && expectations.stream().allMatch(Expectations.Result::held);
         }
 
-        /** Returns the expectations that nothing checked, which only a replay can have. They are not listed as met. */
+        /** Returns the expectations that nothing checked, or that the run did not put to the test. They are not listed as met. */
         public List<String> unchecked() {
             return report.get(UNCHECKED) instanceof List<?> texts
                     ? texts.stream().map(String::valueOf).toList()
@@ -237,7 +238,7 @@ public final class ScenarioRun {
             report.putAll(run.failOver.buildReport());
             report.putAll(run.majorityLeader.buildReport(simulation));
         }
-        List<String> unchecked = run.checks.listUnchecked();
+        List<String> unchecked = run.listUnchecked();
         if (!unchecked.isEmpty()) {
             report.put(UNCHECKED, unchecked);
         }
@@ -399,8 +400,16 @@ public final class ScenarioRun {
             };
         }
 
+        List<String> listUnchecked() {
+            List<String> untested =
+                    simulation.violations().isEmpty() ? expectations.listUntested(simulation) : List.of();
+            return Stream.concat(checks.listUnchecked().stream(), untested.stream())
+                    .distinct()
+                    .toList();
+        }
+
         List<Expectations.Result> listResults() {
-            List<String> unchecked = checks.listUnchecked();
+            List<String> unchecked = listUnchecked();
             return expectations.results(simulation).stream()
                     .filter(result -> !result.held() || !unchecked.contains(result.text()))
                     .toList();

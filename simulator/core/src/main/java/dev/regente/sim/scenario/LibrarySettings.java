@@ -1,5 +1,6 @@
 package dev.regente.sim.scenario;
 
+import java.util.List;
 import java.util.Set;
 
 /** The entries of {@code cluster.settings} that the simulator reads when it runs the election library's kernels. */
@@ -34,5 +35,14 @@ public final class LibrarySettings {
             case "ring" -> cluster.safety().equals("classic") || cluster.heartbeatNanos() == 0;
             default -> false;
         };
+    }
+
+    /** Returns whether {@code expect.classic} is left out only because {@code safety} names a level that the algorithm lacks. */
+    public static boolean skipsClassicExpectations(Scenario scenario) {
+        return scenario.system().equals("election")
+                && !List.of("bully", "ring", "random", "database")
+                        .contains(scenario.cluster().algorithm())
+                && scenario.expect().byLevel().containsKey("classic")
+                && !scenario.expect().byLevel().containsKey(scenario.cluster().safety());
     }
 }

@@ -1,6 +1,7 @@
 package dev.regente.sim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
@@ -250,6 +251,22 @@ class ScenarioFaultsTest {
                 .containsExactly("leader at 9s: 2");
         ScenarioRun.Outcome never = run("expect: { always: [not leads(3)] }\n");
         assertThat(never.violations()).extracting(Violation::property).containsExactly("not leads(3)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[]", "[{ at: 5s, crash: all }]"})
+    void leadsToThatTheRunDoesNotTestIsNotListedAsMet(String faults) {
+        ScenarioRun.Outcome outcome = run("faults: " + faults
+                + "\nexpect: { leads-to: [{ from: crashed(1), to: agreed-leader, within: 600s }] }\n");
+        assertThat(outcome.expectations()).isEmpty();
+        assertThat(outcome.unchecked()).singleElement().asString().startsWith("crashed(1) leads to");
+    }
+
+    @Test
+    void expectationsOfTheOnlyLevelThatAnAlgorithmHasAreNotSkipped() {
+        String text = "cluster: { algorithm: raft-like }\nexpect: { classic: { always: [no-leader] } }";
+        assertThatThrownBy(() -> new ScenarioRun(ScenarioYaml.read("level", text)).run())
+                .hasMessageContaining("needs cluster.safety: classic");
     }
 
     /** A violation ends the run at once, so nothing can be said about what was still possible. */

@@ -122,7 +122,7 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
         }
     }
 
-    /** Prints what the replay of an earlier release's recording does not check. */
+    /** Prints what a run, or the replay of an earlier release's recording, has not checked. */
     static void printUnchecked(Scenario scenario, List<String> unchecked, Consumer<String> print) {
         unchecked.forEach(text -> print.accept("NOT CHECKED: " + text));
         if (LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_CHECKS)

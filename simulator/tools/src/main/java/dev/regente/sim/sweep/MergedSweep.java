@@ -200,7 +200,7 @@ public final class MergedSweep {
 
     /**
      * Returns one line for each combination of parameter values, with the number of runs and how many of them failed,
-     * missed a planned fault or elected no leader.
+     * missed a planned fault, elected no leader or left an expectation untested.
      */
     public List<String> summarize() throws IOException {
         Map<String, int[]> points = new LinkedHashMap<>();
@@ -211,19 +211,21 @@ public final class MergedSweep {
                     .properties()
                     .forEach(each ->
                             values.add(each.getKey() + "=" + each.getValue().asText()));
-            int[] counts = points.computeIfAbsent(String.join(" ", values), point -> new int[4]);
+            int[] counts = points.computeIfAbsent(String.join(" ", values), point -> new int[5]);
             counts[0]++;
             counts[1] += row.get("held").asBoolean() ? 0 : 1;
             counts[2] += row.path("missedFaults").asInt() > 0 ? 1 : 0;
             boolean led =
                     row.path("leaders").asInt() > 0 || row.path("finalLeader").isNumber();
             counts[3] += led || !row.path("system").asText().equals("election") ? 0 : 1;
+            counts[4] += row.path("unchecked").asInt() > 0 ? 1 : 0;
         });
         List<String> lines = new ArrayList<>();
         points.forEach((point, counts) -> lines.add((point.isEmpty() ? "all" : point) + ": " + counts[0] + " runs, "
                 + counts[1] + " failed"
                 + (counts[2] == 0 ? "" : ", " + counts[2] + " in which a planned fault did not happen (missedFaults)")
-                + (counts[3] == 0 ? "" : ", " + counts[3] + " with no election won and no agreed leader at the end")));
+                + (counts[3] == 0 ? "" : ", " + counts[3] + " with no election won and no agreed leader at the end")
+                + (counts[4] == 0 ? "" : ", " + counts[4] + " with an expectation NOT CHECKED (unchecked)")));
         if (lines.size() <= NAMED_POINTS) {
             return lines;
         }

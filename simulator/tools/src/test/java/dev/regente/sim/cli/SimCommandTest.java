@@ -284,4 +284,14 @@ class SimCommandTest extends CommandTest {
                 .contains("hasty")
                 .contains("heartbeats");
     }
+
+    @Test
+    void sweepCountsTheRunsThatLeftAnExpectationUntested(@TempDir Path results) throws IOException {
+        Path file = Files.writeString(
+                results.resolve("calm.yaml"),
+                "until: 1s\nexpect: { leads-to: [{ from: crashed, to: agreed-leader, within: 1s }] }");
+        assertThat(sim("sweep", file.toString(), "--seeds", "0..1", "--quiet", "--out", results.toString()))
+                .isZero();
+        assertThat(out.toString()).contains("2 runs, 0 failed, 2 with an expectation NOT CHECKED");
+    }
 }

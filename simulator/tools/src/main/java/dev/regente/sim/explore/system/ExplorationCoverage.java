@@ -5,6 +5,7 @@ import dev.regente.sim.explore.Bounds;
 import dev.regente.sim.explore.Network;
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.scenario.Expect;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioFormat;
@@ -66,6 +67,9 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
                                 ? " (checked only at the end of each finite run; the expectation's deadline and runs"
                                         + " that never end are not checked)"
                                 : "")));
+        if (LibrarySettings.skipsClassicExpectations(scenario)) {
+            unchecked.add("expect.classic, which needs cluster.safety: classic");
+        }
         all.leadsTo().forEach(goal -> unchecked.add("expect.leads-to: " + goal));
         all.sometimes().forEach(goal -> unchecked.add("expect.sometimes: " + goal));
         all.leaderAt().forEach(goal -> unchecked.add("expect.leader-at: " + goal));
