@@ -13,7 +13,6 @@
   <name>Regente sales server</name>
 
   <properties>
-    <regente.forks.quick>2</regente.forks.quick>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <regente.forks.thorough>4</regente.forks.thorough>
     <regente.order>reversealphabetical</regente.order>

@@ -15,7 +15,6 @@
   <description>For the tests of teams that embed the election library</description>
 
   <properties>
-    <regente.forks.quick>2</regente.forks.quick>
     <!-- The JUnit that jqwik is built on. Maven takes the JUnit Platform from whichever of the two a user declares first. -->
     <junit.version>5.13.1</junit.version>
   </properties>
