@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 
 /**
@@ -99,9 +100,9 @@ public final class ClusterNode implements AutoCloseable {
         activeLead = lead;
         try {
             log.writeMessage("log.elected", lead.token());
-            while (!lead.isStopRequested()) {
-                Thread.sleep(1_000); // the threads of the clients do the work
-            }
+            CountDownLatch stopped = new CountDownLatch(1);
+            lead.onStop(stopped::countDown);
+            stopped.await(); // the threads of the clients do the work
         } finally {
             activeLead = null;
         }
