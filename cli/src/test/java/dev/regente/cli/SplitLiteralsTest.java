@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A search for a message misses it if its literal is split, which the formatter leaves behind when it joins two lines.
  * Tests may split literals, as they do to show the fields of a frame.
  */
+@Tag("slow")
 class SplitLiteralsTest {
     private static final String STRING = "\"(?:[^\\\\\"]|\\\\.)*+\"";
 

@@ -24,9 +24,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The queue of requests to a lease store that hangs, and then fails. */
+@Tag("slow")
 class StoreThreadTest {
     private static final int CAPACITY = 100_000;
     private static final ElectionCodec CODEC = new ElectionCodec();

@@ -19,6 +19,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files in {@code exports.txt}: each gives the right sales, asks the right question, or is refused for the right reason. */
+@Tag("slow")
 class ExportsTest {
     private static final String KINDS =
             "Data;Tipo;Valor/2026-03-05;Venda;100,00/2026-03-05;Venda;20,00/2026-03-06;Bônus;5,00";

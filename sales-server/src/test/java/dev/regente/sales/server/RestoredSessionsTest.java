@@ -11,10 +11,12 @@ import dev.regente.sales.domain.DemoData;
 import dev.regente.sales.domain.Session;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
+@Tag("slow")
 class RestoredSessionsTest {
     @TempDir
     Path dir;

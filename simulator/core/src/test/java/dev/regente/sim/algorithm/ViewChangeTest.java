@@ -8,9 +8,11 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Leaders of the view-change algorithm: their order, their stability, and at most one per view under random faults. */
+@Tag("slow")
 class ViewChangeTest {
     private static ScenarioRun.Outcome run(String cluster, String more) {
         return new ScenarioRun(ScenarioYaml.read(

@@ -11,10 +11,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** {@code sim run --json}: every key is present, has its type, and is null only where allowed. Other programs read it. */
+@Tag("slow")
 class ReportKeysTest {
     private static final String SPLIT = "faults: [{ at: 2s, partition: [[1, 2], [3, 4, 5]], heal: 6s }]\n";
     private static final String CLIENTS = "workload: { app: register, clients: 2, rate: 50/s, fencing: false }\n";
