@@ -1,6 +1,7 @@
 package com.example.invoices;
 
 import dev.regente.election.LeaderElection;
+import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.FencingGuard;
 import dev.regente.election.fencing.FileGuard;
 import dev.regente.election.spring.CurrentSlot;
@@ -35,12 +36,15 @@ public class Invoices {
     @LeaderOnly(catchUp = 10)
     public void write() throws IOException {
         Instant due = CurrentSlot.get().orElseGet(Instant::now);
-        election.tryAsLeader(token -> guard.run(
+        boolean written = election.tryAsLeader(token -> guard.run(
                 token,
                 () -> Files.writeString(
                         file,
                         "token " + token + ", invoice of " + due + "\n",
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND)));
+        if (!written) {
+            throw new NotLeaderException("the invoice of " + due + " was not written");
+        }
     }
 }

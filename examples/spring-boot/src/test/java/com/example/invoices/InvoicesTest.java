@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.LeaderElection;
+import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.testing.FakeElection;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class InvoicesTest {
 
     @Test
     void followerWritesNothing() throws Exception {
-        invoices(FakeElection.following()).write();
+        assertThatThrownBy(invoices(FakeElection.following())::write).isInstanceOf(NotLeaderException.class);
         assertThat(directory.resolve("invoices.txt")).doesNotExist();
     }
 }
