@@ -12,6 +12,8 @@ import dev.regente.sim.scenario.ScenarioSetting;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -119,7 +121,8 @@ public final class KernelRuns {
 
     /**
      * Runs every seed and passes each outcome to the consumer, for your own checks and measurements. The consumer is
-     * not called while a single run is being replayed with {@code -Dregente.replay=FILE}.
+     * not called while a single run is being replayed with {@code -Dregente.replay=FILE}. Prints a warning for each
+     * expectation that a run did not test, such as a {@code leads-to} whose trigger never occurred.
      *
      * @throws AssertionError at the first run that fails
      */
@@ -127,6 +130,7 @@ public final class KernelRuns {
         if (replayIfRequested()) {
             return;
         }
+        Map<String, Integer> unchecked = new TreeMap<>();
         for (long seed = firstSeed; seed < firstSeed + runs; seed++) {
             ScenarioRun run = new ScenarioRun(scenario.withSeed(seed));
             ScenarioRun.Outcome outcome = HandlerWatchdog.callUncheckedWithTimeLimit(run::run);
@@ -140,7 +144,10 @@ public final class KernelRuns {
                                 test,
                                 file -> List.of(FailedRunReporter.formatReplayCommand(kernel, file)))));
             }
+            outcome.unchecked().stream().distinct().forEach(text -> unchecked.merge(text, 1, Integer::sum));
             each.accept(outcome);
         }
+        unchecked.forEach((text, count) -> System.err.println("WARNING: NOT CHECKED in " + count + " of " + runs
+                + " runs of " + kernel.getSimpleName() + ": " + text));
     }
 }

@@ -11,7 +11,10 @@ import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.replay.ShellCommandFormatter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,6 +155,25 @@ class KernelRunsTest {
         assertThat(runs.scenario().cluster().ids()).hasSize(7);
         assertThat(runs.scenario().cluster().algorithm()).isEqualTo("class:" + Passing.class.getName());
         runs.check();
+    }
+
+    @KernelTest(
+            kernel = Passing.class,
+            scenario = "src/test/resources/five.yaml",
+            runs = 3,
+            set = "expect.leads-to=[{ from: crashed, to: agreed-leader, within: 1s }]")
+    void expectationThatWasNotTestedIsNamed(KernelRuns runs) {
+        PrintStream console = System.err;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            runs.check();
+        } finally {
+            System.setErr(console);
+        }
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .contains("NOT CHECKED in 3 of 3 runs of Passing", "crashed")
+                .hasLineCount(1);
     }
 
     abstract static class Examples {
