@@ -44,9 +44,6 @@ public interface HandlerObserver {
      * installed.
      */
     static HandlerObserver ofRun(String run) {
-        for (Source source : ServiceLoader.load(Source.class, Source.class.getClassLoader())) {
-            return source.of(run);
-        }
-        return NONE;
+        return InstalledObservers.SOURCE.of(run);
     }
 }
