@@ -197,7 +197,9 @@ class SalesCommandIT {
         Result ended = run("stores");
 
         assertThat(ended.status()).isEqualTo(1);
-        assertThat(ended.err()).contains("the session has ended (log in again").hasLineCount(1);
+        assertThat(ended.err())
+                .contains("the session has ended (command: regente sales login)")
+                .hasLineCount(1);
     }
 
     @Test
