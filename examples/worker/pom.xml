@@ -29,4 +29,10 @@
       <url>file://${project.basedir}/repository</url>
     </repository>
   </repositories>
+  <build>
+    <plugins>
+      <!-- the default of Maven 3.8 runs no JUnit 5 test, and reports success -->
+      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version></plugin>
+    </plugins>
+  </build>
 </project>
