@@ -59,6 +59,7 @@ class DemoPicturesIT extends PagesFixture {
 
     private void killLeader(String address) {
         browser.emulateViewport(1280, 760);
+        browser.reduceMotion(false);
         browser.open(address + "/cluster");
         browser.awaitText("[data-node='3'] .state", "coordinates");
         browser.awaitText("#sell", "Start");

@@ -104,6 +104,7 @@ class PagesFailoverIT extends PagesFixture {
 
     @Test
     void nodesAreKilledRestartedAndPausedFromClusterPage() throws Exception {
+        browser.reduceMotion(false);
         browser.open(cluster.address(1) + "/cluster");
         browser.awaitText("[data-node='3'] .state", "coordena");
         browser.focus("[data-node='3'] [data-wish='kill']");

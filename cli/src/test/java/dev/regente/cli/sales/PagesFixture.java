@@ -23,6 +23,7 @@ abstract class PagesFixture {
     @BeforeEach
     void visit() {
         browser = Browser.startFreshSession("pt-BR");
+        browser.reduceMotion(true); // without a graphics card, the moving picture keeps a core busy
         browser.ignoreErrors(
                 // these tests kill nodes: a failed connection is no error of the page
                 "net::ERR_",

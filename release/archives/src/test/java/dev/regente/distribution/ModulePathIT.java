@@ -95,6 +95,7 @@ class ModulePathIT {
     private String run(String tool, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", tool).toString()));
+        command.add((tool.equals("java") ? "" : "-J") + "-XX:TieredStopAtLevel=1");
         command.addAll(List.of(arguments));
         Path output = directory.resolve("output");
         new ProcessBuilder(command)

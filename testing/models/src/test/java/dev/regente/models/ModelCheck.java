@@ -1,5 +1,6 @@
 package dev.regente.models;
 
+import dev.regente.sim.tla.SmallModels;
 import dev.regente.sim.tla.Tlc;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,11 @@ final class ModelCheck {
         String model = check.model() + ".tla";
         Files.copy(Check.SPEC.resolve(model), directory.resolve(model));
         Files.writeString(directory.resolve(check.model() + ".cfg"), check.configuration());
-        return result(Tlc.find(null).checkAllStates(directory, model));
+        Tlc tlc = Tlc.find(null);
+        return result(
+                check.isLong()
+                        ? tlc.checkAllStates(directory, model)
+                        : SmallModels.checkAllStates(tlc, directory, model));
     }
 
     private static String result(String output) {
