@@ -27,12 +27,12 @@
 
   <dependencies>
     <dependency>
-      <groupId>dev.regente</groupId>
+      <groupId>dev.regente.labs</groupId>
       <artifactId>election-lib</artifactId>
       <version>REGENTE_VERSION</version>
     </dependency>
     <dependency>
-      <groupId>dev.regente</groupId>
+      <groupId>dev.regente.labs</groupId>
       <artifactId>simulator-core</artifactId>
       <version>REGENTE_VERSION</version>
     </dependency>

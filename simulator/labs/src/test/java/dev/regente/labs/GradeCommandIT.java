@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
@@ -211,6 +212,17 @@ class GradeCommandIT {
                 .content()
                 .contains("${project.basedir}/lib")
                 .doesNotContain(directory.toString(), System.getProperty("regente.home"));
+        // Maven keeps one POM for each name, so a lab's must not take the place of a published one
+        assertThat(Pattern.compile("<dependency>\\s*<groupId>(.*)<.*\\s*<artifactId>(.*)<")
+                        .matcher(Files.readString(project.resolve("pom.xml")))
+                        .results())
+                .hasSize(2)
+                .allSatisfy(dependency -> {
+                    assertThat(dependency.group(1)).isNotEqualTo("dev.regente");
+                    assertThat(project.resolve("lib/" + dependency.group(1).replace('.', '/'))
+                                    .resolve(dependency.group(2)))
+                            .isDirectory();
+                });
         try (Stream<Path> library = Files.walk(project.resolve("lib"))) {
             assertThat(library.filter(Files::isRegularFile)
                             .map(file -> file.getFileName().toString()))

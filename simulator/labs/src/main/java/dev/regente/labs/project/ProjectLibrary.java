@@ -17,6 +17,9 @@ import java.util.zip.ZipOutputStream;
 /**
  * Writes a small Maven repository into a student's project, with Regente's jars and the sources of the types that
  * students use. The project then builds on any machine, and editors can show the Javadoc.
+ *
+ * <p>The jars have a group of their own. Their POMs name no dependencies, and would otherwise take the place of the
+ * published ones in the student's local Maven repository.
  */
 public final class ProjectLibrary {
     private static final String KERNEL = "dev/regente/election/kernel/";
@@ -56,12 +59,12 @@ public final class ProjectLibrary {
 
     private static void write(Path repository, String name, String version, Path classes) throws IOException {
         Path directory = Files.createDirectories(
-                repository.resolve("dev/regente").resolve(name).resolve(version));
+                repository.resolve("dev/regente/labs").resolve(name).resolve(version));
         String file = name + "-" + version;
         Files.writeString(directory.resolve(file + ".pom"), """
                 <project xmlns="http://maven.apache.org/POM/4.0.0">
                   <modelVersion>4.0.0</modelVersion>
-                  <groupId>dev.regente</groupId>
+                  <groupId>dev.regente.labs</groupId>
                   <artifactId>%s</artifactId>
                   <version>%s</version>
                 </project>
