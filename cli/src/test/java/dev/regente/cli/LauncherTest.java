@@ -228,6 +228,34 @@ class LauncherTest {
                 .contains(builds ? "the build failed" : "dev.regente.cli.Main");
     }
 
+    @ParameterizedTest
+    @CsvSource({"rm Mine.java, true", "mv Mine.java Other.java, true", "touch .DS_Store, false"})
+    @DisabledOnOs(OS.WINDOWS)
+    void sourceThatIsGoneCausesABuild(String change, boolean builds) throws Exception {
+        Path maven = Files.writeString(dir.resolve("mvn"), "#!/bin/sh\nexit 1\n");
+        Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                fakeJdk("21").toString(),
+                "REGENTE_NO_BUILD",
+                "",
+                "PATH",
+                dir + ":" + System.getenv("PATH"));
+        Files.copy(Checkout.ROOT.resolve("pom.xml"), home.resolve("pom.xml"));
+        Path sources = Files.createDirectories(home.resolve("cli/src/main/java"));
+        Files.createFile(sources.resolve("Mine.java"));
+        Files.createFile(home.resolve("cli/target/built"));
+        Path archive = Files.createFile(
+                Files.createDirectories(home.resolve(".regente")).resolve("sim-21.jsa"));
+        assertThat(run(home, environment, "./regente", "sim").out()).contains("dev.regente.cli.Main");
+
+        assertThat(run(sources, Map.of(), change.split(" ")).status()).isZero();
+        Files.setLastModifiedTime(sources, FileTime.from(Instant.now().plusSeconds(60)));
+        assertThat(run(home, environment, "./regente", "sim").out())
+                .contains(builds ? "the build failed" : "dev.regente.cli.Main");
+        assertThat(archive).exists();
+    }
+
     @Test
     void testsKnowEachModuleAsTheProjectsOwn() throws IOException {
         assertThat(Pattern.compile("<module>(.*)</module>")
