@@ -31,7 +31,7 @@
     <module>election-lib</module>
     <module>simulator/core</module>
     <module>simulator/tools</module>
-    <module>addons/test-kit</module>
+    <module>simulator/test-kit</module>
     <module>addons/micrometer</module>
     <module>addons/picocli</module>
     <module>addons/testing</module>

@@ -413,11 +413,20 @@ class ArchitectureTest {
     @Test
     void addOnsUseOnlyExportedPackages() throws IOException {
         noClasses()
-                .that(areBuiltIn("addons").and(DescribedPredicate.not(areBuiltIn("addons/test-kit"))))
+                .that(areBuiltIn("addons"))
                 .should()
                 .dependOnClassesThat(areBuiltIn("election-lib")
                         .and(DescribedPredicate.not(
                                 resideInAnyPackage(exportedPackages().toArray(String[]::new)))))
+                .check(main);
+    }
+
+    @Test
+    void addOnsDoNotUseTheSimulator() {
+        noClasses()
+                .that(areBuiltIn("addons"))
+                .should()
+                .dependOnClassesThat(areBuiltIn("simulator"))
                 .check(main);
     }
 
