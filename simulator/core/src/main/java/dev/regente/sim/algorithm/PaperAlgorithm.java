@@ -81,7 +81,9 @@ public record PaperAlgorithm(
 
         PaperProgram(Scenario scenario) {
             // A kernel may refuse settings that it does not know.
-            cluster = scenario.cluster().withSetting(LibrarySettings.LEGACY_CHECKS, null);
+            cluster = scenario.cluster()
+                    .withSetting(LibrarySettings.LEGACY_CHECKS, null)
+                    .withSetting(LibrarySettings.LEGACY_0_8, null);
             nodes = ring
                     ? cluster.ids().stream()
                             .filter(id -> !cluster.down().contains(id))

@@ -14,8 +14,11 @@ public final class LibrarySettings {
     /** With {@code true}, a run of any kernel is judged as up to release 0.7, so that its recording replays unchanged. */
     public static final String LEGACY_CHECKS = "legacy-checks";
 
+    /** With {@code true}, kernels, faults and checks behave as up to release 0.8, so that a recording replays unchanged. */
+    public static final String LEGACY_0_8 = "legacy-0-8";
+
     /** The names of all entries. */
-    public static final Set<String> NAMES = Set.of(SESSIONS, UNLIMITED_COPIES, LEGACY_CHECKS);
+    public static final Set<String> NAMES = Set.of(SESSIONS, UNLIMITED_COPIES, LEGACY_CHECKS, LEGACY_0_8);
 
     private LibrarySettings() {}
 

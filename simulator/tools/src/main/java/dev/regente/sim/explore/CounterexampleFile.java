@@ -6,6 +6,7 @@ import dev.regente.sim.explore.search.Model;
 import dev.regente.sim.explore.search.ViolationPath;
 import dev.regente.sim.run.KeyedLineReader;
 import dev.regente.sim.run.RunFile;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -22,7 +23,7 @@ import java.util.function.BiConsumer;
  * stays valid as long as its steps are possible.
  *
  * <pre>
- * regente explore 2 0.6.0
+ * regente explore 3 0.9.0
  * system chang-roberts-tla
  * bounds nodes=3
  * violation one-leader-at-a-time: ...
@@ -36,8 +37,7 @@ import java.util.function.BiConsumer;
  * @param violation the name of the violated property, followed by a colon and the details
  * @param begin the index of the initial state, from 0
  * @param steps the description of each step
- * @param format the version of the file format: 2, or 1 for files from older releases, in which nodes did not yet
- *     delay their election attempts in order of rank (priority, then id)
+ * @param format the version of the file format, from 1 to 3; see {@link #applyFormatDefaults}
  */
 public record CounterexampleFile(
         String system,
@@ -48,7 +48,7 @@ public record CounterexampleFile(
         List<String> steps,
         int format) {
     private static final String NAME = "regente explore ";
-    private static final int NEWEST = 2;
+    private static final int NEWEST = 3;
     private static final long MAX_BYTES = 8_000_000;
     private static final int MAX_SHOWN = 10;
 
@@ -66,10 +66,15 @@ public record CounterexampleFile(
 
     /**
      * Returns the given scenario, adjusted to behave as it did in the release that wrote this file. For format 1, this
-     * turns off the delays by which nodes start elections in order of rank.
+     * turns off the delays by which nodes start elections in order of rank. Formats 1 and 2 imply {@link
+     * LibrarySettings#LEGACY_0_8}.
      */
     public Scenario applyFormatDefaults(Scenario written) {
-        return format == 1 ? written.with(written.cluster().withStagger(false)) : written;
+        if (format > 2) {
+            return written;
+        }
+        Scenario.Cluster cluster = written.cluster().withSetting(LibrarySettings.LEGACY_0_8, "true");
+        return written.with(format == 1 ? cluster.withStagger(false) : cluster);
     }
 
     /** Creates a counterexample file from a violation that a search found in {@code model}. */
@@ -214,7 +219,7 @@ public record CounterexampleFile(
     /** Parses the result of {@link #toText}. */
     public static CounterexampleFile parse(String text) {
         KeyedLineReader lines = new KeyedLineReader(text.lines().toList());
-        int format = lines.nextLineStartsWith(NAME + 1) ? 1 : NEWEST;
+        int format = lines.nextLineStartsWith(NAME + 1) ? 1 : lines.nextLineStartsWith(NAME + 2) ? 2 : NEWEST;
         lines.readValue(NAME + format);
         boolean own = lines.nextLineStartsWith("scenario");
         List<String> scenario = own ? lines.readLines(lines.readNumber("scenario")) : List.of();

@@ -31,7 +31,10 @@ class ReleasedRunsTest {
                 "0.5/textbook-tie",
                 "0.6/ring-copies",
                 "0.6/bully-5",
-                "0.6/ring-5"
+                "0.6/ring-5",
+                "0.8/message-faults",
+                "0.8/repairs",
+                "0.8/slow-link"
             })
     void recordedRunReplays(String name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {

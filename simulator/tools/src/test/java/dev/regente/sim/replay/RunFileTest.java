@@ -79,6 +79,8 @@ class RunFileTest {
         assertThat(old.applyFormatDefaults(scenario).cluster().staggers()).isFalse();
         assertThat(old.toText()).startsWith("regente explore 1");
         assertThat(CounterexampleFile.parse("regente explore 2\n" + rest).applyFormatDefaults(scenario))
+                .isEqualTo(scenario.with(scenario.cluster().withSetting(LibrarySettings.LEGACY_0_8, "true")));
+        assertThat(CounterexampleFile.parse("regente explore 3\n" + rest).applyFormatDefaults(scenario))
                 .isEqualTo(scenario);
     }
 
@@ -92,7 +94,8 @@ class RunFileTest {
                 .with(scenario.cluster()
                         .withStagger(false)
                         .withFixedResend(true)
-                        .withSetting(LibrarySettings.LEGACY_CHECKS, "true"));
+                        .withSetting(LibrarySettings.LEGACY_CHECKS, "true")
+                        .withSetting(LibrarySettings.LEGACY_0_8, "true"));
         RunFile recorded = RunFile.of(new ScenarioRun(old).run());
         assertThat(recorded.toText()).startsWith("regente-run 1\n").doesNotContain("close-overtakes");
         assertThat(Replay.replayAndCompare(RunFile.parse(recorded.toText()), line -> {})
@@ -129,7 +132,7 @@ class RunFileTest {
     @Test
     void versionOfTheProgramIsRecorded() {
         String unknown = RunFile.of(failing()).toText();
-        String text = unknown.replaceFirst("regente-run 6\n", "regente-run 6\nregente 0.3.0+abc-dirty\n");
+        String text = unknown.replaceFirst("regente-run 7\n", "regente-run 7\nregente 0.3.0+abc-dirty\n");
         String body = text.substring(0, text.lastIndexOf("end "));
         CRC32 sum = new CRC32();
         sum.update(body.getBytes(StandardCharsets.UTF_8));
@@ -150,7 +153,7 @@ class RunFileTest {
         String text = RunFile.of(failing()).toText();
         assertRejected("hello\n", "this is not a recorded run");
         assertRejected("", "this is not a recorded run");
-        assertRejected(text.replace("regente-run 6", "regente-run 9"), "recorded by another version");
+        assertRejected(text.replace("regente-run 7", "regente-run 9"), "recorded by another version");
         assertRejected(text.substring(0, text.length() / 2), "cut off");
         assertRejected(text.replace("seed: ", "seed: 1"), "checksum does not match");
         for (int at = 20; at < text.length(); at += 97) {
