@@ -185,10 +185,13 @@ class ReleasedDataIT {
         }
     }
 
-    /** Starts a node of the cluster "orders", whose directory release 0.7 has written at another address. */
+    /** Starts a node of the cluster "orders", whose directory a release has written at another address. */
     private Election startOrders(String story, int id, String peers) throws Exception {
         ElectionBuilder builder =
                 Election.builder("orders").node(id).peers(peers).withoutWarmUp().data(dir.resolve(story + "/n" + id));
+        if (story.equals("restored")) {
+            builder.restored();
+        }
         if (story.equals("named")) {
             ElectionNode node = builder.buildNode().start();
             started.add(node);
@@ -206,11 +209,12 @@ class ReleasedDataIT {
         }
     }
 
-    /** Three voters were founded together, have grown from one, or have replaced two at a full stop. */
+    /** Three voters were founded or restored together, have grown from one, or have replaced two at a full stop. */
     @ParameterizedTest
-    @CsvSource({"three, 1", "grown, 2", "named, 2"})
-    void storedVotersAreRead(String story, long lastToken) throws Exception {
-        unpack("0.7");
+    @CsvSource({"0.7, three, 1", "0.7, grown, 2", "0.7, named, 2", "0.8, three, 1", "0.8, named, 1", "0.8, restored, 1"
+    })
+    void storedVotersAreRead(String release, String story, long lastToken) throws Exception {
+        unpack(release);
         String peers = LoopbackPorts.peers(3);
         List<Election> nodes =
                 List.of(startOrders(story, 1, peers), startOrders(story, 2, peers), startOrders(story, 3, peers));
@@ -246,6 +250,15 @@ class ReleasedDataIT {
         Election revived = startOrders("stopped", 1, peers);
         await(() -> fresh.stream().allMatch(node -> Health.whyNotReady(node).isEmpty()), revived::explain);
         assertThat(revived.leadership().term()).isGreaterThan(1_000_002);
+    }
+
+    /** Three voters were stopped, and node 1 was forced to go on alone. */
+    @Test
+    void forcedDirectoryLeadsAlone() throws Exception {
+        unpack("0.8");
+        Election forced = startOrders("forced", 1, LoopbackPorts.peers(3));
+        await(forced::isLeader, forced::explain);
+        assertThat(forced.leadership().term()).isGreaterThan(1_000_001);
     }
 
     /** The guard has seen token 5. */

@@ -36,14 +36,15 @@ class ReleasedNodeIT {
     }
 
     private void eachNodeLeadsInTurn(Path key) throws Exception {
-        String peers = LoopbackPorts.peers(8);
+        String peers = LoopbackPorts.peers(9);
         try (URLClassLoader first = release("0.1");
                 URLClassLoader second = release("0.2");
                 URLClassLoader third = release("0.3");
                 URLClassLoader fourth = release("0.4");
                 URLClassLoader fifth = release("0.5");
                 URLClassLoader sixth = release("0.6");
-                URLClassLoader seventh = release("0.7")) {
+                URLClassLoader seventh = release("0.7");
+                URLClassLoader eighth = release("0.8")) {
             List<Class<?>> versions = List.of(
                     first.loadClass(ReleasedNode.class.getName()),
                     ReleasedNode.class,
@@ -52,7 +53,8 @@ class ReleasedNodeIT {
                     fourth.loadClass(ReleasedNode.class.getName()),
                     fifth.loadClass(ReleasedNode.class.getName()),
                     sixth.loadClass(ReleasedNode.class.getName()),
-                    seventh.loadClass(ReleasedNode.class.getName()));
+                    seventh.loadClass(ReleasedNode.class.getName()),
+                    eighth.loadClass(ReleasedNode.class.getName()));
             assertThat(versions).doesNotHaveDuplicates();
             try {
                 for (int id = 1; id <= versions.size(); id++) {
@@ -60,7 +62,7 @@ class ReleasedNodeIT {
                             .getConstructor(int.class, String.class, Path.class, Path.class)
                             .newInstance(id, peers, dir.resolve("n" + id), key));
                 }
-                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2, 7, 2, 8, 2}) {
+                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2, 7, 2, 8, 2, 9, 2}) {
                     lead(next);
                 }
             } finally {

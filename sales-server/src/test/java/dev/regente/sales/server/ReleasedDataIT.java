@@ -1,5 +1,6 @@
 package dev.regente.sales.server;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,10 +9,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.election.members.StoppedNode;
 import dev.regente.kit.FreePorts;
 import dev.regente.sales.database.DatabaseCopier;
+import dev.regente.sales.database.SalesView;
+import dev.regente.sales.log.ReplicatedLog;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -42,7 +46,11 @@ class ReleasedDataIT {
     private String address;
 
     private void unpack(String release) throws Exception {
-        try (InputStream file = getClass().getResourceAsStream("/released/" + release + "/sales.zip");
+        unpack(release, dir);
+    }
+
+    static void unpack(String release, Path dir) throws Exception {
+        try (InputStream file = ReleasedDataIT.class.getResourceAsStream("/released/" + release + "/sales.zip");
                 ZipInputStream zip = new ZipInputStream(file)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path target = dir.resolve(entry.getName());
@@ -169,6 +177,34 @@ class ReleasedDataIT {
             assertThat(logIn(LUCAS, "demo")).isNotEmpty();
             assertThat(node.database().<Long>read(view -> view.queryLastSequenceNumber()))
                     .isEqualTo(29);
+        }
+    }
+
+    /** One node of three had recorded 10 sales beside the 9 samples, was killed, and was forced to go on alone. */
+    @Test
+    void forcedNodeServesAlone() throws Exception {
+        unpack("0.8");
+        try (SalesNode node = start("forced", 1, FreePorts.peers(3))) {
+            assertThat(node.database().read(SalesView::queryLastSequenceNumber)).isEqualTo(19);
+            assertThat(node.log().status().token()).isGreaterThan(1_000_000);
+        }
+    }
+
+    /** Three nodes were restored with 19 sales. Nodes 2 and 3 have recorded 5 more, and node 1 has never run. */
+    @Test
+    void restoredClusterContinuesAndTakesItsLateNode() throws Exception {
+        unpack("0.8");
+        try (TestCluster cluster = new TestCluster(
+                dir.resolve("restored"), 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--cluster=sales"))) {
+            for (int id = 1; id <= 3; id++) {
+                cluster.start(id);
+            }
+            for (int id = 1; id <= 3; id++) {
+                cluster.awaitReady(id);
+            }
+            cluster.stop(3);
+            cluster.record("new");
+            await(() -> cluster.node(1).database().read(SalesView::queryLastSequenceNumber) == 25);
         }
     }
 

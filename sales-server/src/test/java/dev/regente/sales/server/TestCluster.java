@@ -120,11 +120,13 @@ final class TestCluster implements AutoCloseable {
                 "--peers=" + itsPeers,
                 "--http=127.0.0.1:0",
                 "--data=" + data(id),
-                "--cluster=test",
                 "--demo-data",
                 "--no-rehearsal",
                 "--zone=UTC"));
         all.addAll(options.apply(id));
+        if (all.stream().noneMatch(option -> option.startsWith("--cluster="))) {
+            all.add("--cluster=test");
+        }
         if (!all.containsAll(PATIENT)) {
             all.add("--preemption=after-stable:1s");
         }
