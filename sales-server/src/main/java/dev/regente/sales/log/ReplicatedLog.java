@@ -91,6 +91,8 @@ public class ReplicatedLog extends AbstractSalesLog {
     /** The message to report if this node has entries that the other nodes lack; otherwise empty. */
     private volatile Optional<String> contradiction = Optional.empty();
 
+    private volatile Optional<String> unconfirmedBackup = Optional.empty();
+
     /** Bytes of entries committed since this process began. */
     private volatile long committedBytes;
 
@@ -138,12 +140,13 @@ public class ReplicatedLog extends AbstractSalesLog {
         this.lastIndex = database.appliedIndex();
         this.indexAtStart = lastIndex;
         ReplicaKernel kernel = new ReplicaKernel(
-                config.roster(),
-                self,
-                settings.replica(),
-                database.appliedIndex(),
-                database.installedSnapshotPosition(),
-                knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS);
+                        config.roster(),
+                        self,
+                        settings.replica(),
+                        database.appliedIndex(),
+                        database.installedSnapshotPosition(),
+                        knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS)
+                .checkingBackup();
         this.entries = kernel.log();
         this.replica = ReplicaWiring.createAttachment(kernel)
                 .tap(this::tryProcessOnEventLoop)
@@ -271,6 +274,11 @@ public class ReplicatedLog extends AbstractSalesLog {
         return contradiction.or(applier::blockedReason);
     }
 
+    @Override
+    public Optional<String> describeUnconfirmedBackup() {
+        return unconfirmedBackup;
+    }
+
     /**
      * Returns whether this node may become the leader. It may not if it is unhealthy, or if its database has not yet
      * caught up with the log.
@@ -348,9 +356,27 @@ public class ReplicatedLog extends AbstractSalesLog {
             }
         } else if (notice instanceof ReplicaNotice.Contradicted contradicted) {
             reportConflict(contradicted);
+        } else if (notice instanceof ReplicaNotice.BackupUnconfirmed unconfirmed) {
+            reportUnconfirmedBackup(unconfirmed);
+        } else if (notice instanceof ReplicaNotice.BackupConfirmed) {
+            unconfirmedBackup = Optional.empty();
         } else if (notice instanceof ReplicaNotice.LeaderHeard heard) {
             lastIndex = Math.max(heard.last(), database.appliedIndex());
             freshness.onLeaderHeard(heard, database.appliedIndex());
+        }
+    }
+
+    private void reportUnconfirmedBackup(ReplicaNotice.BackupUnconfirmed notice) {
+        String message = "this node was restored from a backup (up to log entry "
+                + notice.backup().index()
+                + "), and takes no part until a majority of the nodes and their coordinator confirm that their logs begin"
+                + " at the same backup. Start the other nodes. If they run, they have another backup or none, or have"
+                + " compacted their logs since. To keep their data, stop this node, move its data directory away and run"
+                + " regente node replace. To use this backup instead, back up any node that has recorded sales, stop all"
+                + " nodes and restore the same file on each; see \"To restore\" in docs/sales/operations.md";
+        unconfirmedBackup = Optional.of(message);
+        if (notice.isOverdue()) {
+            LOG.error("{}: {}", self, message);
         }
     }
 
@@ -365,7 +391,7 @@ public class ReplicatedLog extends AbstractSalesLog {
                 "{} has acknowledged log entries up to entry {} that {} and the other nodes lack,"
                         + " because they continued from an older copy of a disk. To keep these entries, this"
                         + " node has stopped participating. First back it up while it runs: regente server"
-                        + " backup --data {} --to FILE. Then recover the missing sales and replace this node;"
+                        + " backup --data {} --to FILE --include-log. Then recover the missing sales and replace this node;"
                         + " see \"An old copy of a disk came back\" in docs/sales/operations.md",
                 self,
                 notice.last(),
@@ -393,7 +419,7 @@ public class ReplicatedLog extends AbstractSalesLog {
                         + " it acknowledged since then exist only here. Its log ends at entry {}, and {}"
                         + " entries were added since this process started. To keep them, this node has stopped"
                         + " participating. First back it up while it runs: regente server backup --data {}"
-                        + " --to FILE. Then recover the missing sales and replace this node; see \"An old copy"
+                        + " --to FILE --include-log. Then recover the missing sales and replace this node; see \"An old copy"
                         + " of a disk came back\" in docs/sales/operations.md",
                 self,
                 last,

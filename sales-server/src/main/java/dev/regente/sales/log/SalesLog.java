@@ -58,4 +58,9 @@ public interface SalesLog {
 
     /** Returns the cluster as this node sees it now. */
     ClusterStatus status();
+
+    /** Returns the cause and the remedy if this node was restored and cannot join the others yet; otherwise empty. */
+    default Optional<String> describeUnconfirmedBackup() {
+        return Optional.empty();
+    }
 }

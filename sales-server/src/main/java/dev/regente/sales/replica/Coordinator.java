@@ -100,6 +100,9 @@ final class Coordinator {
         if (state.needsSnapshot()) {
             return ReplicaState.NEEDS_SNAPSHOT;
         }
+        if (state.isBackupUnconfirmed()) {
+            return ReplicaState.BACKUP_UNCONFIRMED;
+        }
         boolean restarted = token == log.promisedTerm() && !state.enforces(ReplicaRule.RESTART_ENDS_TERM);
         return token > log.promisedTerm() || restarted ? null : "term-too-small";
     }

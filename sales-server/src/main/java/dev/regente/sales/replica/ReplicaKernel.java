@@ -36,6 +36,8 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     private final ReplicaVoter voter;
     private final Coordinator coordinator;
     private final VotingEligibility learner;
+    private final BackupCheck backup;
+    private boolean mayBeRestored;
     /**
      * The nonce of the latest request from each learner, which is a node that must catch up before it votes. A new
      * nonce means that the learner's data directory was replaced or restored.
@@ -98,6 +100,16 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         this.voter = new ReplicaVoter(state);
         this.coordinator = new Coordinator(state);
         this.learner = new VotingEligibility(state, onNewDisk);
+        this.backup = new BackupCheck(state);
+    }
+
+    /**
+     * Makes this replica take an installed snapshot beside an empty journal for a restored backup; see {@link
+     * BackupCheck}. Call it before the start.
+     */
+    public ReplicaKernel checkingBackup() {
+        mayBeRestored = true;
+        return this;
     }
 
     /** Returns whether a journal record replaces all earlier records, so that the host may delete them. */
@@ -109,6 +121,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     public void on(Event<ReplicaMessage> event, Host<ReplicaMessage> host) {
         state.host = host;
         event.dispatch(this, host);
+        backup.updateEligibility();
         state.updateWriteTimeout();
     }
 
@@ -118,7 +131,8 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     public void started(Restored restored, long identity, Host<ReplicaMessage> host) {
         log.recover(restored.all(ReplicaLog.STORE));
         boolean isNew = log.isNew();
-        state.onStarted();
+        state.onStarted(mayBeRestored && isNew && log.votingStatus() == null);
+        backup.onStarted();
         learner.onStarted(identity, isNew, restored.copy());
         if (log.promisedTerm() > 0) {
             state.reportTermFloor(log.promisedTerm());
@@ -154,7 +168,10 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         } else if (voter.findDelayedPromiseTerm(timer) > 0) {
             // This happens only in tests and labs that switch off the rule POSITION_AFTER_PROMISE.
             makeDelayedPromise(voter.findDelayedPromiseTerm(timer));
-        } else if (!state.onCoordinatorTimeout(timer) && !learner.onTimer(timer) && !coordinator.onTimer(timer)) {
+        } else if (!state.onCoordinatorTimeout(timer)
+                && !learner.onTimer(timer)
+                && !backup.onTimer(timer)
+                && !coordinator.onTimer(timer)) {
             state.reportProtocolStep("ignored-timer", "timer", timer);
         }
     }
@@ -163,9 +180,10 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     @Override
     public void linkUp(NodeId peer, Host<ReplicaMessage> host) {}
 
-    /** Does nothing, because timers resend lost messages. */
     @Override
-    public void linkDown(NodeId peer, Host<ReplicaMessage> host) {}
+    public void linkDown(NodeId peer, Host<ReplicaMessage> host) {
+        backup.onLinkDown(peer);
+    }
 
     // ---- requests from the server and the election
 
@@ -263,7 +281,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
                 state.reportTermFloor(log.promisedTerm());
             }
             state.host.publish(new ReplicaNotice.NotServing(token, refusal));
-            if (!learner.canVote() || state.needsSnapshot()) {
+            if (!learner.canVote() || state.needsSnapshot() || state.isBackupUnconfirmed()) {
                 state.stepDown(refusal);
             }
             return;
@@ -308,6 +326,8 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             // This node is a learner that asked where the peer's log ends. The peer answers that question with a
             // Promised message, which in this case is not a promise.
             state.reportProtocolStep("log-ends", "of", from, "position", end.position());
+        } else if (backup.intercept(from, message)) {
+            reportIgnoredMessage(from, message, ReplicaState.BACKUP_UNCONFIRMED);
         } else if (!learner.canStoreEntries()) {
             reportIgnoredMessage(from, message, learner.status().reasonCode());
         } else if (message instanceof ReplicaMessage.Append append) {
@@ -443,6 +463,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         fields.part("voter", voter::saveOrRestoreFields);
         fields.part("coordinator", coordinator::saveOrRestoreFields);
         fields.part("learner", learner::saveOrRestoreFields);
+        if (log.isOnlyBackup()) {
+            fields.part("backup", backup::saveOrRestoreFields);
+        }
         postponedToken = fields.number("heldToken", postponedToken);
         fields.byNode("learners", "nonce", "nonce", learners);
     }
@@ -479,6 +502,11 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      */
     public boolean canVote() {
         return learner.canVote();
+    }
+
+    /** Returns whether this restored node stays out of the cluster; see {@link ReplicaNotice.BackupUnconfirmed}. */
+    public boolean isBackupUnconfirmed() {
+        return state.isBackupUnconfirmed();
     }
 
     /** Returns true if this node is the coordinator and accepts proposals. */

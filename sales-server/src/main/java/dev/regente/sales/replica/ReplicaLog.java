@@ -60,7 +60,21 @@ public final class ReplicaLog {
      */
     private long copy;
 
+    private boolean onlyBackup;
+
+    /** Rebuilds a log from the records of a journal, to read it outside a running node. */
+    public static ReplicaLog fromJournal(List<Value> records) {
+        ReplicaLog log = new ReplicaLog();
+        log.recover(records);
+        return log;
+    }
+
     // ---- reading
+
+    /** Returns whether this log begins at a restored backup, and has never stored an entry. */
+    boolean isOnlyBackup() {
+        return onlyBackup;
+    }
 
     /** Returns the index of the last entry. If the log holds no entries, returns the index of {@link #base}. */
     public long lastIndex() {
@@ -139,7 +153,7 @@ public final class ReplicaLog {
      * Returns whether the log has an entry at {@code position}, or has compacted that index. A compacted entry is
      * committed, so every leader that this node may still follow has the same entry.
      */
-    boolean containsOrHasCompacted(Position position) {
+    public boolean containsOrHasCompacted(Position position) {
         return position.index() < base.index() || contains(position);
     }
 
@@ -317,6 +331,7 @@ public final class ReplicaLog {
             hashes = Arrays.copyOf(hashes, 2 * at);
         }
         entries.add(entry);
+        onlyBackup = false;
         tickets[at] = ticket;
         hashes[at] = mixIntoHash(
                 mixIntoHash(at == 0 ? baseHash : hashes[at - 1], entry.term()), hashPayload(entry.payload()));
@@ -366,8 +381,11 @@ public final class ReplicaLog {
     /**
      * Discards all entries and continues after a snapshot that the application has durably installed. The discarded
      * entries are either covered by the snapshot or conflict with it.
+     *
+     * @param isBackup whether the snapshot is a restored backup, and not from another node
      */
-    void resetToSnapshot(Position position, Host<ReplicaMessage> host) {
+    void resetToSnapshot(Position position, boolean isBackup, Host<ReplicaMessage> host) {
+        onlyBackup = isBackup;
         entries.clear();
         bytes = 0;
         base = position;
@@ -377,10 +395,10 @@ public final class ReplicaLog {
     }
 
     private void writeCompactedRecord(Host<ReplicaMessage> host) {
+        Value.Rec rec = onlyBackup ? Value.rec(COMPACTED).with("backup", true) : Value.rec(COMPACTED);
         lastTicket = host.persist(
                 STORE,
-                withRestoredCopyId(Value.rec(COMPACTED)
-                        .with("base", base.toValue())
+                withRestoredCopyId(rec.with("base", base.toValue())
                         .with("promised", promised)
                         .with("standing", status == null ? "" : status.name())
                         .with("entries", Value.seq(entries, Entry::toValue))));
@@ -403,6 +421,7 @@ public final class ReplicaLog {
                     entries.clear();
                     bytes = 0;
                     base = Position.fromValue(rec.get("base"));
+                    onlyBackup = rec.has("backup");
                     baseHash = mixIntoHash(base.term(), base.index());
                     durableIndex = base.index();
                     rec.seq("entries").forEach(entry -> addEntryInMemory(Entry.fromValue(entry), RESTORED));
@@ -447,6 +466,7 @@ public final class ReplicaLog {
         status = saved.isEmpty() ? null : VotingStatus.valueOf(saved);
         // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         copy = fields.optional("copy", copy != 0) ? fields.number("copy", copy) : 0;
+        onlyBackup = fields.optional("backup", onlyBackup) && fields.flag("backup", true);
         if (fields.saving() && entries.size() > SAVED_ENTRIES) {
             fields.value("last", lastPosition(), Position::toValue, Position::fromValue);
             fields.number("hash", hashes[entries.size() - 1]);

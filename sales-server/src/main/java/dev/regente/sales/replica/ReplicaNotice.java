@@ -60,6 +60,17 @@ public sealed interface ReplicaNotice extends Notice {
      */
     record Contradicted(NodeId from, long first, long last) implements ReplicaNotice {}
 
+    /**
+     * This node was restored from a backup, and a majority or the coordinator has not confirmed that its log begins at
+     * the same position. The node cannot lead until {@link BackupConfirmed}.
+     *
+     * @param isOverdue false when the wait begins; true, once, when it has lasted too long for a normal start
+     */
+    record BackupUnconfirmed(Position backup, boolean isOverdue) implements ReplicaNotice {}
+
+    /** The wait that {@link BackupUnconfirmed} reported has ended. */
+    record BackupConfirmed() implements ReplicaNotice {}
+
     /** The oldest entries of the log were dropped, and the log now begins after the position {@code base}. */
     record Compacted(Position base) implements ReplicaNotice {}
 

@@ -38,6 +38,7 @@ final class ReplicaState {
     private static final String WRITE = "write";
     private static final String SILENCE = "silence";
     static final String NEEDS_SNAPSHOT = "needs-snapshot";
+    static final String BACKUP_UNCONFIRMED = "backup-unconfirmed";
 
     final NodeId self;
     /** The member list: voters, and observers that only copy the log. */
@@ -70,6 +71,7 @@ final class ReplicaState {
     private boolean diskSlow;
     private boolean farBehind;
     private boolean notVoting;
+    private boolean backupUnconfirmed;
     /** The ticket of the disk write that is being timed; -1 if there is none. */
     private long timedTicket = -1;
 
@@ -249,7 +251,7 @@ final class ReplicaState {
             return false;
         }
         if (!log.contains(position)) {
-            log.resetToSnapshot(position, host);
+            log.resetToSnapshot(position, false, host);
         }
         reportProtocolStep("installed", "position", position);
         published = position.index();
@@ -261,15 +263,18 @@ final class ReplicaState {
 
     // ---- eligibility
 
-    void onStarted() {
+    /** Continues after the installed snapshot, if there is one. {@code isBackup} says that an operator restored it. */
+    void onStarted(boolean isBackup) {
         // If a snapshot was installed, but the process exited before the log on disk was updated, update the log now.
         if (installed.index() > log.base().index() && !log.contains(installed)) {
-            log.resetToSnapshot(installed, host);
+            log.resetToSnapshot(installed, isBackup, host);
         }
         // The promised term (the term below which this node follows nobody) must be at least the term of the last
         // entry. A database that was restored from a backup comes without a promised term, so raise the term here.
-        if (log.promisedTerm() < installed.term()) {
-            log.writePromise(installed.term(), host);
+        // Restored nodes compare their backups in that term, and no message may have term 0.
+        long lowestTerm = Math.max(installed.term(), log.isOnlyBackup() ? 1 : 0);
+        if (log.promisedTerm() < lowestTerm) {
+            log.writePromise(lowestTerm, host);
         }
         if (needsSnapshot()) {
             updateEligibility(diskSlow, true, notVoting, NEEDS_SNAPSHOT);
@@ -348,24 +353,40 @@ final class ReplicaState {
         return true;
     }
 
+    boolean isBackupUnconfirmed() {
+        return backupUnconfirmed;
+    }
+
+    void setBackupUnconfirmed(boolean isUnconfirmed) {
+        boolean before = isEligible();
+        backupUnconfirmed = isUnconfirmed;
+        if (before != isEligible() && !broken) {
+            host.publish(new ReplicaNotice.Eligible(!before, isUnconfirmed ? BACKUP_UNCONFIRMED : "backup-confirmed"));
+        }
+    }
+
+    private boolean isEligible() {
+        return !diskSlow && !farBehind && !notVoting && !backupUnconfirmed;
+    }
+
     /** Sets whether this node votes. A non-voting node is also not eligible for leadership. */
     void setVoting(boolean votes, String reason) {
         updateEligibility(diskSlow, farBehind, !votes, reason);
     }
 
     /**
-     * Stores the three conditions that each make this node ineligible, and publishes a notice if the eligibility has
+     * Stores three conditions that each make this node ineligible, and publishes a notice if the eligibility has
      * changed as a result.
      */
     private void updateEligibility(boolean slow, boolean isFar, boolean isNotVoting, String reason) {
-        boolean before = !diskSlow && !farBehind && !notVoting;
+        boolean before = isEligible();
         if (farBehind && !isFar) {
             host.stopTimer(SILENCE);
         }
         diskSlow = slow;
         farBehind = isFar;
         notVoting = isNotVoting;
-        boolean after = !slow && !isFar && !isNotVoting;
+        boolean after = isEligible();
         if (before != after) {
             host.publish(new ReplicaNotice.Eligible(after, reason));
         }
@@ -389,6 +410,8 @@ final class ReplicaState {
         broken = state.flag("broken", broken);
         // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         contradicted = state.optional("contradicted", contradicted) && state.flag("contradicted", contradicted);
+        backupUnconfirmed =
+                state.optional("backupUnconfirmed", backupUnconfirmed) && state.flag("backupUnconfirmed", true);
         diskSlow = state.flag("diskSlow", diskSlow);
         farBehind = state.flag("farBehind", farBehind);
         notVoting = state.flag("unfit", notVoting);

@@ -32,12 +32,13 @@ final class OperatorLog implements NodeStatusListener {
     private static final String FIRST_START = "its data directory is new";
 
     private static final String CATCHING_UP = "it is catching up";
+    private static final String RESTORED = "it was restored from a backup, and has not joined its peers yet";
 
     /**
      * The prefixes of the statuses that a healthy peer reports temporarily, and that are therefore not logged as
      * warnings.
      */
-    private static final List<String> ROUTINE_STATES = List.of(FIRST_START, CATCHING_UP);
+    private static final List<String> ROUTINE_STATES = List.of(FIRST_START, CATCHING_UP, RESTORED);
 
     /** The reason codes for which a leadership ends although nothing has failed. */
     private static final Set<String> PLANNED = Set.of("handed-off", "released", "closed", "renewed");
@@ -71,6 +72,8 @@ final class OperatorLog implements NodeStatusListener {
             Map.entry("as-new-as-all", "it has caught up"),
             Map.entry("caught-up", "it has caught up"),
             Map.entry("all-are-new", "all nodes have an empty log"),
+            Map.entry("backup-unconfirmed", RESTORED),
+            Map.entry("backup-confirmed", "a majority of the nodes has the same backup"),
             Map.entry("alone", "it is the only voter"),
             Map.entry("new-member", "it has become a voter"),
             Map.entry("state-taken-over", "it has installed a snapshot from another node"),

@@ -61,6 +61,14 @@ final class TestReplica implements Host<ReplicaMessage> {
         kernel.on(new Event.Started<>(new Restored(Map.of("journal", log), copy), 7), this);
     }
 
+    /** Node 1, whose database is a backup or snapshot at this position. */
+    TestReplica(int nodes, Position installed, List<Value> log) {
+        restored.addAll(log);
+        kernel = new ReplicaKernel(Roster.of(nodes), N1, SMALL, installed.index(), installed, VotingStatus.VOTES)
+                .checkingBackup();
+        kernel.on(new Event.Started<>(new Restored(Map.of("journal", log)), 7), this);
+    }
+
     /** Node 1 of three after the restart of this disk, which was last copied under this number. */
     static TestReplica restarted(long copy, List<Value> log) {
         return new TestReplica(copy, log);

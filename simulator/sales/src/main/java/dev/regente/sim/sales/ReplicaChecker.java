@@ -115,6 +115,7 @@ final class ReplicaChecker implements Checker {
     }
 
     private final BooleanSupplier votersAreFixed;
+    private final Map<NodeId, Position> backups;
     private final Map<NodeId, DiskContent> disks = new TreeMap<>();
     private final TreeMap<Long, Fact> committed = new TreeMap<>();
     private final Map<Value.Bytes, Long> indexOf = new HashMap<>(); // never iterated: its order is undefined
@@ -125,14 +126,17 @@ final class ReplicaChecker implements Checker {
     private long lastAcknowledged;
 
     ReplicaChecker() {
-        this(() -> true);
+        this(() -> true, Map.of());
     }
 
     /**
      * Creates a checker. The property {@code Copies} is checked only while {@code votersAreFixed} reports that the
      * membership has never changed.
+     *
+     * @param backups the position at which each restored node begins
      */
-    ReplicaChecker(BooleanSupplier votersAreFixed) {
+    ReplicaChecker(BooleanSupplier votersAreFixed, Map<NodeId, Position> backups) {
+        this.backups = backups;
         this.votersAreFixed = votersAreFixed;
     }
 
@@ -242,10 +246,10 @@ final class ReplicaChecker implements Checker {
         }
     }
 
-    /** Checks that an installed snapshot ends with a committed entry. */
+    /** Checks that an installed snapshot ends with a committed entry, or is a backup. */
     private void onInstalled(NodeId node, Position position, World world) {
         Fact known = committed.get(position.index());
-        if (known == null || known.entry().term() != position.term()) {
+        if (known == null ? !backups.containsValue(position) : known.entry().term() != position.term()) {
             world.violation(
                     "Agreement",
                     node,
@@ -328,7 +332,10 @@ final class ReplicaChecker implements Checker {
         int count = 0;
         for (NodeId node : world.nodes()) {
             DiskContent disk = disks.get(node);
-            if (disk != null && (disk.returned || disk.holdsDurably(index, fact))) {
+            // A backup holds no entry that was committed after the restore, whatever its index is.
+            boolean isHiddenByBackup =
+                    index <= backups.getOrDefault(node, Position.START).index();
+            if (disk != null && !isHiddenByBackup && (disk.returned || disk.holdsDurably(index, fact))) {
                 count++;
             }
         }

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The base class for simulations of complete sales nodes. Each node runs three components, wired together as in the
@@ -52,6 +53,9 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
     final Scenario scenario;
     final MembershipOperator operator;
     private final Set<ReplicaRule> removed;
+    /** The position of the backup with which each restored node begins. The other nodes begin empty. */
+    final Map<NodeId, Position> backups = new TreeMap<>();
+
     boolean hasFixedMembers;
     Simulation world;
 
@@ -81,10 +85,16 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
                 .withTransferConsent(true)
                 .withStagger(scenario.cluster().staggers());
+        Application application = createApplication().savingNoticesIf(!world.hasFingerprint());
+        if (applied.isEmpty() && backups.containsKey(node)) {
+            application.advanceToSnapshot(backups.get(node));
+            applied = List.of(application.save());
+        }
+        ReplicaKernel replica = createReplica(node, applied);
         return List.of(
                 new Part<>(ELECTION, new ElectionKernel(settings, BullyNominator::new)),
-                new Part<>(REPLICA, createReplica(node, applied)),
-                new Part<>(Application.PART, createApplication().savingNoticesIf(!world.hasFingerprint())));
+                new Part<>(REPLICA, backups.containsKey(node) ? replica.checkingBackup() : replica),
+                new Part<>(Application.PART, application));
     }
 
     private ReplicaKernel createReplica(NodeId node, List<Value> applied) {
@@ -199,7 +209,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 .max(Comparator.comparingLong(node -> findReplica(seen, node).term()));
     }
 
-    private static ReplicaKernel findReplica(World seen, NodeId node) {
+    static ReplicaKernel findReplica(World seen, NodeId node) {
         return seen.kernel(node, REPLICA, ReplicaKernel.class);
     }
 }

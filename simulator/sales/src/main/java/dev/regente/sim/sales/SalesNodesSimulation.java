@@ -48,7 +48,7 @@ final class SalesNodesSimulation extends SalesClusterSimulation {
     /** Creates a run whose replicas have the given safety rules switched off. */
     SalesNodesSimulation(Scenario scenario, Set<ReplicaRule> removed) {
         super(scenario, removed);
-        this.checker = new ReplicaChecker(() -> hasFixedMembers);
+        this.checker = new ReplicaChecker(() -> hasFixedMembers, backups);
     }
 
     @Override
@@ -126,7 +126,7 @@ final class SalesNodesSimulation extends SalesClusterSimulation {
 
     /**
      * Checks at the end of the run that every voter has applied all entries that were committed at least {@link
-     * #SETTLING_NANOS} earlier.
+     * #SETTLING_NANOS} earlier. A restored node may instead report that it cannot join.
      */
     private final class ConvergenceChecker implements Checker {
         @Override
@@ -138,7 +138,8 @@ final class SalesNodesSimulation extends SalesClusterSimulation {
                 long applied = seen.kernel(node, PositionOnlyApplication.PART, PositionOnlyApplication.class)
                         .appliedPosition()
                         .index();
-                if (settled == 0 || applied < settled) {
+                if (settled == 0
+                        || (applied < settled && !findReplica(seen, node).isBackupUnconfirmed())) {
                     seen.violation(
                             "Converged",
                             node,

@@ -1,0 +1,116 @@
+package dev.regente.sim.sales;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sales.replica.Position;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Violation;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.support.Seeds;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whole nodes begin with equal and unequal backups. A row gives each node's backup as a position, or "-" for none. */
+@Tag("slow")
+class RestoredNodesTest {
+    private static final class RestoredNodes implements SystemUnderTest {
+        private final String[] backups;
+        private SalesNodesSimulation simulation;
+
+        RestoredNodes(String row) {
+            backups = row.split(" ", -1);
+        }
+
+        @Override
+        public String name() {
+            return "sales-nodes";
+        }
+
+        @Override
+        public String description() {
+            return "restored sales nodes";
+        }
+
+        @Override
+        public SystemRun open(Scenario scenario) {
+            simulation = new SalesNodesSimulation(scenario, Set.of());
+            for (int i = 0; i < backups.length; i++) {
+                if (!backups[i].equals("-")) {
+                    simulation.backups.put(NodeId.of(i + 1), Position.parse(backups[i]));
+                }
+            }
+            return simulation;
+        }
+
+        List<Violation> runWithFaults(long seed) {
+            return new ScenarioRun(this, SalesScenarios.nodes(backups.length, seed, Choices.seeded(seed)))
+                    .run()
+                    .violations();
+        }
+
+        List<Violation> runWithoutFaults() {
+            Scenario calm = Scenario.of(description(), name())
+                    .with(Scenario.Cluster.DEFAULT.withNodes(backups.length))
+                    .until(SalesNodesSimulation.FAULT_FREE_NANOS + 2_000_000_000L);
+            return new ScenarioRun(this, calm).run().violations();
+        }
+
+        List<Integer> listRefusedNodes() {
+            return simulation.world.nodes().stream()
+                    .filter(node -> SalesClusterSimulation.findReplica(simulation.world, node)
+                            .isBackupUnconfirmed())
+                    .map(NodeId::number)
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2.20 2.20 2.20        | []
+            0.20 0.20 0.20        | []
+            2.20 2.20 -           | []
+            - 2.20 2.20           | []
+            1.200 - -             | [1]
+            - - 1.200             | [3]
+            1.200 1.5 1.5         | [1]
+            2.20 2.20 1.5         | [3]
+            1.200 1.5 - 1.5 1.5   | [1]
+            1.200 1.200 - - -     | [1, 2]
+            """)
+    void majorityWithOneBeginningServesAndLosesNothing(String row, String refused) {
+        RestoredNodes nodes = new RestoredNodes(row);
+        assertThat(nodes.runWithoutFaults()).isEmpty();
+        assertThat(nodes.listRefusedNodes()).hasToString(refused);
+        for (long seed : Seeds.of(2, 100)) {
+            assertThat(nodes.runWithFaults(seed)).as("seed %s", seed).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.20 1.5 -", "1.5 1.6 1.7", "2.20 2.20 1.5 - -"})
+    void nothingIsStoredWithoutSuchAMajority(String row) {
+        RestoredNodes nodes = new RestoredNodes(row);
+        for (long seed : Seeds.of(1, 50)) {
+            assertThat(nodes.runWithFaults(seed))
+                    .extracting(Violation::property)
+                    .containsOnly("Agreed");
+            SalesNodesSimulation run = nodes.simulation;
+            assertThat(nodes.listRefusedNodes()).hasSize(run.backups.size());
+            for (NodeId node : run.world.nodes()) {
+                assertThat(SalesClusterSimulation.findReplica(run.world, node)
+                                .log()
+                                .lastIndex())
+                        .isEqualTo(
+                                run.backups.getOrDefault(node, Position.START).index());
+            }
+        }
+    }
+}
