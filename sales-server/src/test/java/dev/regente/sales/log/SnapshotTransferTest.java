@@ -96,7 +96,7 @@ class SnapshotTransferTest {
             AtomicInteger deleted = new AtomicInteger();
             long began = System.nanoTime();
             for (int i = 0; i < 2; i++) {
-                giver.deleteUnusedFiles(began, deleted::incrementAndGet);
+                giver.deleteUnusedFiles(began + SnapshotTransfer.ABANDONED_NANOS, deleted::incrementAndGet);
                 giver.onPartRequested(SOURCE, new PeerMessage.SnapshotPartRequest(0, 0, 0));
                 next(PeerMessage.SnapshotPart.class);
             }
@@ -107,5 +107,40 @@ class SnapshotTransferTest {
             assertThat(ended.await(5, TimeUnit.MINUTES)).isTrue();
             assertThat(directory.resolve("n1")).isEmptyDirectory();
         }
+    }
+
+    @Test
+    void partialDownloadIsDeletedAfterAMinute() throws Exception {
+        try (SalesDatabase two = SalesDatabase.open(directory.resolve("two.db"), "n2");
+                SnapshotTransfer taker = transfer(two, "n2")) {
+            Path partial = directory.resolve("n2/copy-to-take.db");
+            long minute = TimeUnit.MINUTES.toNanos(1);
+            long began = System.nanoTime();
+            taker.fetchSnapshot(SOURCE, 0);
+            next(PeerMessage.SnapshotPartRequest.class);
+            for (int offset = 0; offset < 2; offset++) {
+                taker.deleteUnusedFiles(began + minute, () -> {});
+                taker.onPartReceived(SOURCE, new PeerMessage.SnapshotPart(1, offset, 9, Value.of(new byte[1])));
+                next(PeerMessage.SnapshotPartRequest.class);
+            }
+            assertThat(partial).hasSize(2);
+
+            taker.deleteUnusedFiles(System.nanoTime() + minute + 1, () -> {});
+            // The transfer works in order, so this answer follows the deletion.
+            taker.onPartRequested(SOURCE, new PeerMessage.SnapshotPartRequest(0, 0, 0));
+            next(PeerMessage.SnapshotPart.class);
+            assertThat(partial).doesNotExist();
+        }
+    }
+
+    @Test
+    void restartDeletesTheFilesOfUnfinishedTransfers() throws Exception {
+        Path data = Files.createDirectory(directory.resolve("n2"));
+        Files.createFile(data.resolve("copy-to-take.db"));
+        Files.createFile(data.resolve("copy-to-give.db"));
+        try (SalesDatabase two = SalesDatabase.open(directory.resolve("two.db"), "n2")) {
+            transfer(two, "n2").close();
+        }
+        assertThat(data).isEmptyDirectory();
     }
 }

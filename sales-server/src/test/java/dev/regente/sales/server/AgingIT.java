@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real nodes with small thresholds grow old, and neither their logs nor their directories grow with them. */
 class AgingIT {
@@ -115,14 +117,18 @@ class AgingIT {
         awaitAllSales(cluster);
     }
 
-    @Test
-    void longLogIsCompactedAtTheStartOrNamesTheHeapThatItNeeds() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"1000000, 30", "5000, 1000000"})
+    void longLogIsCompactedAtTheStartOrNamesTheHeapThatItNeeds(long maxBytes, long maxEntries) throws Exception {
         try (TestCluster old = new TestCluster(directory, 1, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
             old.start(1);
             record(old, 3 * THRESHOLD);
         }
-        try (TestCluster cluster = new TestCluster(directory, 1, SMALL, id -> List.of())) {
-            assertThatThrownBy(() -> LogHeapCheck.check(cluster.data(1), 50_000))
+        ReplicatedLog.Settings settings = new ReplicatedLog.Settings(REPLICA, maxBytes, maxEntries);
+        try (TestCluster cluster = new TestCluster(directory, 1, settings, id -> List.of())) {
+            long enough = (measureLog(cluster, 1).estimateHeapBytes() + 2) / 3 * 4;
+            LogHeapCheck.check(cluster.data(1), enough);
+            assertThatThrownBy(() -> LogHeapCheck.check(cluster.data(1), enough - 1))
                     .hasMessageContaining("once with REGENTE_JAVA_OPTS=-Xmx")
                     .isInstanceOfSatisfying(StartException.class, e -> assertThat(e.isTemporary())
                             .isFalse());
