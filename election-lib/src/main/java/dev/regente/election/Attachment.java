@@ -11,6 +11,7 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.runtime.KernelHost;
 import dev.regente.election.runtime.KernelSetup;
 import dev.regente.election.runtime.NodeLoop;
+import dev.regente.election.storage.DataDirectory;
 import dev.regente.election.storage.Journal;
 import dev.regente.election.storage.NodeStorage;
 import dev.regente.election.storage.StorageException;
@@ -164,7 +165,33 @@ public final class Attachment<M> {
      * @throws IOException if the store does not exist or cannot be read
      */
     public static long estimateHeapBytes(Path data, String name, String store) throws IOException {
-        return Journal.measure(data.resolve(name + "-" + store + ".journal")).estimateHeapBytes();
+        return Journal.measure(resolveJournal(data, name, store)).estimateHeapBytes();
+    }
+
+    /**
+     * Reads a store that keeps all records, oldest first, and changes no file. Do not call it in the process of the
+     * running node, which would lose its lock on the store's file.
+     *
+     * @param data the node's data directory
+     * @param name the name of the attachment
+     * @throws IOException if the store does not exist, cannot be read or is damaged. A store to which {@linkplain
+     *     #isInUse a running node} is writing may seem damaged
+     */
+    public static List<Value> readRecords(Path data, String name, String store) throws IOException {
+        return Journal.read(resolveJournal(data, name, store));
+    }
+
+    /**
+     * Returns whether a running node uses this data directory, so that its stores may change.
+     *
+     * @throws IOException if the directory does not exist or cannot be read
+     */
+    public static boolean isInUse(Path data) throws IOException {
+        return DataDirectory.isInUse(data);
+    }
+
+    private static Path resolveJournal(Path data, String name, String store) {
+        return data.resolve(name + "-" + store + ".journal");
     }
 
     /** Sets the listener, which gets every notice of the kernel, in order, on the callback thread. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
 public final class DataDirectory implements AutoCloseable {
     private static final String RECORD = "record";
     private static final String JOURNAL = "journal";
+    private static final String LOCK = "lock";
 
     private final Path directory;
     private final JvmLock jvmLock;
@@ -111,10 +113,25 @@ public final class DataDirectory implements AutoCloseable {
         return new Owner(meta.cluster(), meta.self());
     }
 
+    /** Returns whether a process has the directory open. Changes no file. */
+    public static boolean isInUse(Path directory) throws IOException {
+        JvmLock jvmLock = JvmLock.of(directory.toRealPath());
+        if (!jvmLock.tryLock()) {
+            return true;
+        }
+        try (FileChannel lockFile = FileChannel.open(directory.resolve(LOCK))) {
+            return lockFile.tryLock(0, Long.MAX_VALUE, true) == null;
+        } catch (NoSuchFileException e) {
+            return false;
+        } finally {
+            jvmLock.unlock();
+        }
+    }
+
     private static FileChannel lock(Path directory) throws StorageException {
         try {
             FileChannel lockFile = ProcessLock.tryOpen(
-                    directory.resolve("lock"),
+                    directory.resolve(LOCK),
                     ProcessLock.Range.ALL,
                     StandardOpenOption.CREATE,
                     StandardOpenOption.WRITE);

@@ -70,6 +70,15 @@ public final class Journal extends StoreFile {
         }
     }
 
+    /** Reads the records of all complete batches, without locking or changing the file. */
+    public static List<Value> read(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            return new JournalScan(file, channel).records();
+        } catch (StorageException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
     /** Creates an empty journal, durable on return. */
     static void create(Path file) throws StorageException {
         try {

@@ -19,7 +19,7 @@ public final class DatabaseException extends RuntimeException {
 
     private final boolean retryable;
 
-    DatabaseException(String message) {
+    public DatabaseException(String message) {
         this(message, false);
     }
 
@@ -84,6 +84,9 @@ public final class DatabaseException extends RuntimeException {
         }
         if (e instanceof FileAlreadyExistsException) {
             return "it already exists";
+        }
+        if (e.getClass() == IOException.class && e.getMessage() != null) {
+            return e.getMessage();
         }
         return e instanceof FileSystemException file && file.getReason() != null ? file.getReason() : e.toString();
     }

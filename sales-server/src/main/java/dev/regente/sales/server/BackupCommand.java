@@ -3,6 +3,7 @@ package dev.regente.sales.server;
 import dev.regente.election.files.AtomicFiles;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
+import dev.regente.sales.replica.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,12 @@ final class BackupCommand extends DataFileCommand {
             description = "The backup file to create. It must not exist yet.")
     private Path target;
 
+    @Option(
+            names = "--include-log",
+            description = "Also copy the sales that a crash has left only in the node's log, even those that were never"
+                    + " acknowledged. The data directory is not changed.")
+    private boolean includesLog;
+
     @Override
     public Integer call() {
         Path file = data.resolve("sales.db");
@@ -40,11 +47,14 @@ final class BackupCommand extends DataFileCommand {
         }
         try {
             BackupMembership members = BackupMembership.readForBackup(data);
-            long index = DatabaseCopier.createCopy(file, target).index();
+            Position end = includesLog
+                    ? UnappliedEntries.createCopyWithLog(data, target)
+                    : DatabaseCopier.createCopy(file, target);
             DatabaseCopier.writeMembers(target, members.format());
             // SQLite does not sync the deletion of its journal, which would undo the copy if it came back.
             AtomicFiles.makeDurable(target.toAbsolutePath().getParent());
-            return printResult("Wrote a backup up to log entry " + index + " to " + target);
+            UnappliedEntries.findWarning(data, end).ifPresent(this::printError);
+            return printResult("Wrote a backup up to log entry " + end.index() + " to " + target);
         } catch (DatabaseException | IllegalArgumentException e) {
             return reportFailure(e.getMessage());
         } catch (IOException e) {

@@ -54,7 +54,7 @@ abstract class DataFileCommand implements Callable<Integer> {
         }
     }
 
-    private void printError(String message) {
+    final void printError(String message) {
         spec.commandLine().getErr().println(spec.qualifiedName() + ": " + message);
     }
 }

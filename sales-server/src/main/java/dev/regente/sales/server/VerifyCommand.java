@@ -2,6 +2,7 @@ package dev.regente.sales.server;
 
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
+import dev.regente.sales.replica.Position;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +33,13 @@ final class VerifyCommand extends DataFileCommand {
         try {
             List<String> faults = DatabaseCopier.findIntegrityProblems(file);
             if (faults.isEmpty()) {
-                return printResult("No problems found. The file contains the log up to entry "
-                        + DatabaseCopier.readPosition(file).index() + ". Sales: " + DatabaseCopier.countSales(file));
+                Position end = DatabaseCopier.readPosition(file);
+                if (file.endsWith("sales.db")) {
+                    UnappliedEntries.findWarning(file.toAbsolutePath().getParent(), end)
+                            .ifPresent(this::printError);
+                }
+                return printResult("No problems found. The file contains the log up to entry " + end.index()
+                        + ". Sales: " + DatabaseCopier.countSales(file));
             }
             faults.forEach(this::reportFailure);
             return ExitCode.SOFTWARE;
