@@ -187,6 +187,7 @@ class ArchitectureTest {
                 "ElectionDriver",
                 "ClockJumpGrace",
                 "NetworkSettings",
+                "WorkGate",
                 "WorkPause",
                 "ElectionState",
                 "LeaderTaskRunner",

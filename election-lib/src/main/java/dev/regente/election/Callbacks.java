@@ -4,6 +4,7 @@ import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.eligibility.LeadershipObjection;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.members.MembershipPermissions;
 import dev.regente.election.protocol.ElectionAsk;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,9 @@ final class Callbacks {
     LeaderTask task;
 
     Duration taskLimit = TASK_LIMIT;
+    /** The monotonic clock that times the waits for the leader's work. */
+    LongSupplier workClock = NanoClock::nanos;
+
     Consumer<Lead> elected = lead -> {};
     BiConsumer<Lead, RevokeReason> revoked = (lead, reason) -> {};
     Consumer<Leadership> leaderChanged = leadership -> {};
@@ -107,6 +112,7 @@ final class Callbacks {
         Callbacks copy = new Callbacks();
         copy.task = task;
         copy.taskLimit = taskLimit;
+        copy.workClock = workClock;
         copy.elected = elected;
         copy.revoked = revoked;
         copy.leaderChanged = leaderChanged;

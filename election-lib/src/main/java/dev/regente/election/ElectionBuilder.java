@@ -419,8 +419,8 @@ public final class ElectionBuilder {
      * that the task itself makes does not wait for it. Nor does the successor after a lost lease, but this node is no
      * candidate until the task has returned.
      *
-     * <p>If the task returns by itself, the node goes on leading. If it throws, the node steps down, with the back-off of
-     * {@link #stepDownWhenOnElectedFails()}.
+     * <p>If the task returns by itself, the node goes on leading, and keeps its stop hooks for the end. If it throws,
+     * they run, and the node steps down with the back-off of {@link #stepDownWhenOnElectedFails()}.
      */
     public ElectionBuilder whileLeader(LeaderTask task) {
         return whileLeader(task, Callbacks.TASK_LIMIT);

@@ -12,13 +12,11 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.ThreadUtils;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.recording.RecordingKernel;
-import dev.regente.election.runtime.CallbackThread;
 import dev.regente.election.runtime.ElectionMeter;
 import dev.regente.election.runtime.KernelHost;
 import dev.regente.election.runtime.KernelSetup;
@@ -27,11 +25,9 @@ import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.Store;
 import dev.regente.election.wire.ElectionCodec;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -49,11 +45,6 @@ class ElectionDriver implements KernelSetup.Listener {
     static final String TERM_STORE = TermRecord.SINGLE_ELECTION_FILE;
 
     static final Log LOG = Log.of("dev.regente.election.Election");
-    /**
-     * How long the result of a leadership transfer is held back so that the application's {@code onRevoked} callback
-     * can run first.
-     */
-    private static final long REVOKED_MILLIS = 3_000;
 
     /**
      * The dependencies of a driver.
@@ -73,8 +64,6 @@ class ElectionDriver implements KernelSetup.Listener {
 
     private final Callbacks callbacks;
     private final LongFunction<Explanation> kernelState;
-    /** The requests that wait for the leader's work. Used on the event loop only. */
-    private final Set<Ask> waitingRequests = new HashSet<>();
 
     // These fields are set once, by bind(), before other threads see this object.
     private NodeLoop loop;
@@ -82,6 +71,7 @@ class ElectionDriver implements KernelSetup.Listener {
     private EligibilityCombiner objections;
     private Runnable onLeaderChanged;
     private ClockJumpGrace clockJumps;
+    private WorkGate gate;
 
     /**
      * Creates the driver of a kernel that has not started.
@@ -142,12 +132,13 @@ class ElectionDriver implements KernelSetup.Listener {
         this.loop = loop;
         this.host = host;
         this.onLeaderChanged = onLeaderChanged;
+        gate = new WorkGate(state, config, loop::submit, this::ask);
         clockJumps = new ClockJumpGrace(
                 config.safety() == Safety.LEASED ? callbacks.clockJump : null,
                 loop::runOnLoop,
                 nanos -> ask(new ElectionAsk.ClockGap(nanos)));
-        objections =
-                new EligibilityCombiner(checks, state::isLeading, ask -> askAfterWork(ask, Thread.currentThread()));
+        objections = new EligibilityCombiner(
+                checks, state::isLeading, ask -> gate.askAfterWork(ask, Thread.currentThread()));
         if (previous != null) {
             objections.inheritRequestFrom(previous.objections);
         }
@@ -221,41 +212,9 @@ class ElectionDriver implements KernelSetup.Listener {
     boolean queueRequest(ElectionRequest request) {
         Thread requester = Thread.currentThread();
         return host.request(() -> {
-            askAfterWork(toKernelRequest(request), requester);
+            gate.askAfterWork(toKernelRequest(request), requester);
             return null;
         });
-    }
-
-    /** Passes a request to the kernel. One that would end the leadership first waits for the leader's work to end. */
-    private void askAfterWork(Ask ask, Thread requester) {
-        boolean endsLeadership = ask instanceof ElectionAsk.HandOff || ask instanceof ElectionAsk.StepDown;
-        if (!endsLeadership || !state.hasWork() || !state.isLeading()) {
-            ask(ask);
-        } else if (waitingRequests.add(ask)) {
-            WorkPause pause = new WorkPause(state, requester);
-            ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
-                Ask decision = awaitWork(ask, pause);
-                loop.submit(() -> {
-                            waitingRequests.remove(ask);
-                            ask(decision);
-                            return true;
-                        })
-                        .join();
-                pause.resume();
-            });
-        }
-    }
-
-    /** Waits for the paused work, and returns the request, or the refusal of a transfer whose work has not ended. */
-    private static Ask awaitWork(Ask ask, WorkPause pause) {
-        if (ask instanceof ElectionAsk.HandOff transfer) {
-            // The reason is sent to the target, so it is a short code and not the application's text.
-            return pause.awaitBeforeTransfer().isEmpty()
-                    ? ask
-                    : new ElectionAsk.DeclineHandOff(transfer.target(), WorkPause.TASK_RUNS);
-        }
-        pause.awaitBeforeStepDown();
-        return ask;
     }
 
     /**
@@ -263,7 +222,7 @@ class ElectionDriver implements KernelSetup.Listener {
      * Called on the event loop.
      */
     void requestNow(ElectionRequest request) {
-        askAfterWork(toKernelRequest(request), Thread.currentThread());
+        gate.askAfterWork(toKernelRequest(request), Thread.currentThread());
     }
 
     private Ask toKernelRequest(ElectionRequest request) {
@@ -282,7 +241,7 @@ class ElectionDriver implements KernelSetup.Listener {
                         lead,
                         failed,
                         Durations.format(pause));
-                askAfterWork(
+                gate.askAfterWork(
                         new ElectionAsk.StepDown(Durations.toClampedNanos(pause), failed + " failed"),
                         Thread.currentThread());
             }
@@ -293,39 +252,7 @@ class ElectionDriver implements KernelSetup.Listener {
      * Transfers the leadership to {@code target}, or to the best follower if it is null; see {@link Election#handOff}.
      */
     CompletableFuture<HandOffResult> handOff(@Nullable NodeId target) {
-        CallbackThread thread = state.callbackThread();
-        // The result normally completes after onRevoked has run. If the caller is itself a callback, it may block the
-        // callback thread while it waits for the result, so the result must not wait for onRevoked.
-        boolean followsRevoked = !thread.isCurrentThread();
-        CompletableFuture<HandOffResult> answer = new CompletableFuture<>();
-        Supplier<HandOffResult> transfer = () -> {
-            HandOffResult result = state.handOff(target, () -> ask(new ElectionAsk.HandOff(target)));
-            if (result.done() && followsRevoked) {
-                thread.add("the result of a leadership transfer", () -> answer.complete(result));
-            }
-            return result;
-        };
-        WorkPause pause = new WorkPause(state, Thread.currentThread());
-        CompletableFuture<Optional<HandOffResult>> atOnce = pause.mayBlock() ? null : loop.submit(transfer);
-        // Use a new thread: the application may have blocked every pool, and the code that it chains to the future may
-        // block too.
-        ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
-            CompletableFuture<Optional<HandOffResult>> decision = atOnce != null
-                    ? atOnce
-                    : pause.awaitBeforeTransfer()
-                            .map(refusal -> CompletableFuture.completedFuture(
-                                    Optional.of(new HandOffResult(false, target, refusal))))
-                            .orElseGet(() -> loop.submit(transfer));
-            String why = ThreadUtils.await(decision, ThreadUtils.LIMIT_MILLIS) ? "stopped" : "does-not-answer";
-            decision.complete(Optional.empty());
-            HandOffResult result = decision.join().orElse(new HandOffResult(false, target, why));
-            pause.resume();
-            if (result.done() && followsRevoked) {
-                ThreadUtils.await(answer, REVOKED_MILLIS);
-            }
-            answer.complete(result);
-        });
-        return answer;
+        return gate.handOff(target);
     }
 
     // --- callbacks from the kernel's host, on the event loop
@@ -340,9 +267,7 @@ class ElectionDriver implements KernelSetup.Listener {
             }
             return;
         }
-        if (notice instanceof ElectionNotice.HandOffWanted it && !config.asksBeforeHandOff()) {
-            // The kernel has asked only because of the leader's work, and not for the application's consent.
-            askAfterWork(new ElectionAsk.HandOff(it.target()), Thread.currentThread());
+        if (notice instanceof ElectionNotice.HandOffWanted it && gate.answerTransferRequest(it.target())) {
             return;
         }
         ElectionEvent event = state.onNotice(notice, nanos);

@@ -439,7 +439,7 @@ final class ElectionState {
     private Runnable skipAfterClose(Runnable callback) {
         return () -> {
             if (!dropsCallbacks) {
-                callback.run();
+                task.runCallback(callback);
             }
         };
     }
@@ -502,7 +502,7 @@ final class ElectionState {
     private Runnable withFailureCounting(String name, Runnable callback) {
         return () -> {
             try {
-                callback.run();
+                task.runCallback(callback);
             } catch (Throwable e) {
                 callbacks.metrics.callbackFailed(name);
                 throw e;

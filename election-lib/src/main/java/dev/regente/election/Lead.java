@@ -182,7 +182,11 @@ public final class Lead {
     /**
      * Adds a hook that runs when the leader's task is asked to stop. Use it to close what an interrupt does not end,
      * such as a socket or a JDBC call. Hooks run once, the newest first, on a thread of their own, and the node waits for
-     * them as for the task. They do not run after the task has ended by itself.
+     * them as for the task.
+     *
+     * <p>Each hook that was not removed runs at the latest when the leadership ends, even if the task has returned or
+     * thrown. So a task may start a service, add a hook that stops it, and return. If its hooks have run for a transfer
+     * that is then refused, the task starts again.
      *
      * @return the means to remove the hook, which a task that adds one in each round must use
      * @throws InterruptedException if the task has been asked to stop already; the hook has then run on this thread
@@ -194,7 +198,9 @@ public final class Lead {
         if (signal == null) {
             throw new IllegalStateException("onStop needs a running whileLeader task: call it there, or use onRevoked");
         }
-        if (!signal.add(hook)) {
+        // The same hook may be added twice, and each handle must remove only its own entry.
+        AutoCloseable entry = hook::close;
+        if (!signal.add(entry)) {
             Thread.interrupted();
             InterruptedException stopped = new InterruptedException("the leader's task has been asked to stop");
             try {
@@ -204,7 +210,16 @@ public final class Lead {
             }
             throw stopped;
         }
-        return () -> signal.remove(hook);
+        return () -> signal.remove(entry);
+    }
+
+    /**
+     * Returns whether a {@linkplain #onStop hook} has yet to run. A custom implementation of {@link LeaderElection} learns
+     * from this whether a task that has returned must still be {@linkplain #requestStop stopped}.
+     */
+    public boolean hasStopHooks() {
+        StopSignal signal = stop;
+        return signal != null && signal.hasHooks();
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.regente.election;
 
 import dev.regente.election.loop.Durations;
+import dev.regente.election.loop.ExitingThreads;
 import dev.regente.election.loop.Log;
-import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.ThreadUtils;
 import java.time.Duration;
 import java.util.Arrays;
@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderTaskRunner {
     private static final Log LOG = Log.of("dev.regente.election.Election");
-    /** A task that calls {@code System.exit} sends no notification, so a wait checks its condition this often. */
-    private static final long CHECK_MILLIS = 100;
     /** How long a task may take to stop before the log and {@code explain()} mention it. */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -31,16 +29,19 @@ final class LeaderTaskRunner {
     private final BiConsumer<Lead, Duration> giveUp;
     private final Runnable onLeftOverEnded;
 
-    /** The leadership for which the task must run; null if there is none, or the task has ended by itself. */
+    /** The leadership for which the task must run; null if there is none, or the task has failed. */
     private @Nullable Lead wanted;
 
     private @Nullable Run current;
     private int pauses;
     private @Nullable Duration lastBackOff;
+    /** The thread that is in a callback of this election, or null. */
+    private volatile @Nullable Thread inCallback;
 
     /**
-     * One call of the task. It lasts until its stop hooks have returned too, so that they cannot hit the next run. Its
-     * threads are created in advance, because a stop may follow an {@code OutOfMemoryError}.
+     * One call of the task. It lasts until it was asked to stop, and both the task and its stop hooks have returned, so
+     * that no hook is lost or hits the next run. Its threads are created in advance, because a stop may follow an
+     * {@code OutOfMemoryError}.
      */
     private final class Run {
         final Lead lead;
@@ -50,10 +51,13 @@ final class LeaderTaskRunner {
         final Thread reporter;
         int busyThreads = 1;
         long stopNanos;
+        boolean hasReturned;
         boolean haveHooksStarted;
         boolean hasLostLeadership;
         /** Whether the node has left the election without this run, and has logged that. */
         boolean isAbandoned;
+        /** See {@link #watchOverdueWork}. */
+        Runnable onEnd = () -> {};
 
         Run(Lead lead) {
             this.lead = lead;
@@ -67,8 +71,17 @@ final class LeaderTaskRunner {
             return thread == worker || thread == hooks;
         }
 
+        /** Returns whether the task has returned by itself, and has left nothing to stop. */
+        boolean isIdle() {
+            return hasReturned && !stop.isRequested() && !stop.hasHooks();
+        }
+
+        boolean hasEnded() {
+            return busyThreads == 0 && stop.isRequested() && !stop.hasHooks();
+        }
+
         boolean hasBeenStoppingFor(long nanos) {
-            return stop.isRequested() && NanoClock.nanos() - stopNanos >= nanos;
+            return stop.isRequested() && callbacks.workClock.getAsLong() - stopNanos >= nanos;
         }
 
         Throwable captureStack() {
@@ -94,7 +107,17 @@ final class LeaderTaskRunner {
     }
 
     synchronized boolean isRunning() {
-        return current != null;
+        return current != null && !current.isIdle();
+    }
+
+    /** Runs a callback of this election. If it exits the process, nobody waits for the task. */
+    void runCallback(Runnable callback) {
+        inCallback = Thread.currentThread();
+        try {
+            callback.run();
+        } finally {
+            inCallback = null;
+        }
     }
 
     /** Returns whether the task still runs although the node has lost the leadership. The node is no candidate then. */
@@ -105,6 +128,15 @@ final class LeaderTaskRunner {
     /** Returns whether the task was asked to stop, and has outlasted its limit. */
     synchronized boolean isPastLimit() {
         return current != null && current.hasBeenStoppingFor(callbacks.taskLimit.toNanos());
+    }
+
+    /** Does for the task what {@link PausableWork#watchOverdueWork} describes. */
+    synchronized boolean watchOverdueWork(Runnable onEnd) {
+        boolean isOverdue = isPastLimit();
+        if (isOverdue) {
+            current.onEnd = onEnd;
+        }
+        return isOverdue;
     }
 
     /** Describes a task that is slow to stop, with its stack, in one line. */
@@ -118,7 +150,7 @@ final class LeaderTaskRunner {
     }
 
     private synchronized String describeDelay(Run run) {
-        return name + " has not returned " + (NanoClock.nanos() - run.stopNanos) / 1_000_000
+        return name + " has not returned " + (callbacks.workClock.getAsLong() - run.stopNanos) / 1_000_000
                 + " ms after its interrupt. "
                 + (run.hasLostLeadership ? "This node is no candidate" : "No other task starts") + " until it has";
     }
@@ -149,7 +181,7 @@ final class LeaderTaskRunner {
     /** Stops the task unless it is the requester, and starts no other until {@link #resume}. */
     synchronized void pause(Thread requester) {
         pauses++;
-        if (current != null && !current.owns(requester)) {
+        if (isRunning() && !current.owns(requester)) {
             requestStop();
         }
     }
@@ -161,7 +193,7 @@ final class LeaderTaskRunner {
     }
 
     /**
-     * Waits until a paused task has returned, unless it is the requester or is exiting the process.
+     * Waits until a paused task and its hooks have returned, unless it is the requester or {@link #isCutShortByExit}.
      *
      * @param outcome what happens at the limit, for the warning
      * @param leaves whether the node leaves the election. If not, the loss of the leadership ends the wait
@@ -173,15 +205,15 @@ final class LeaderTaskRunner {
             run = current;
             BooleanSupplier isAwaited = () -> run != null
                     && current == run
+                    && run.stop.isRequested()
                     && !run.owns(requester)
-                    && !run.isAbandoned
-                    && (leaves || !run.hasLostLeadership)
-                    && !ThreadUtils.isExiting(run.worker.getStackTrace());
+                    && !(leaves ? run.isAbandoned : run.hasLostLeadership)
+                    && !isCutShortByExit(run);
             waitWhile(() -> isAwaited.getAsBoolean() && !isPastLimit());
             if (!isAwaited.getAsBoolean()) {
                 return true;
             }
-            run.isAbandoned = leaves;
+            run.isAbandoned |= leaves;
         }
         LOG.warn(
                 "{} has not returned within {} of its interrupt, so {}. Let the task end on Lead.isStopRequested(), close"
@@ -193,12 +225,23 @@ final class LeaderTaskRunner {
         return false;
     }
 
+    /**
+     * Returns whether this election's task, hook or callback has called {@code System.exit}. An exit on another thread of
+     * the library, such as that of another election, counts only if the run is working beside its successor.
+     */
+    private boolean isCutShortByExit(Run run) {
+        return ExitingThreads.find().stream()
+                .anyMatch(thread -> run.owns(thread)
+                        || thread == inCallback
+                        || (run.hasLostLeadership && thread.getName().startsWith("regente-")));
+    }
+
     /** An interrupt does not end the wait. */
     private synchronized void waitWhile(BooleanSupplier condition) {
         boolean wasInterrupted = false;
         while (condition.getAsBoolean()) {
             try {
-                wait(CHECK_MILLIS);
+                wait(ExitingThreads.CHECK_MILLIS);
             } catch (InterruptedException e) {
                 wasInterrupted = true;
             }
@@ -215,12 +258,14 @@ final class LeaderTaskRunner {
         }
         // A second interrupt would break into the task's clean-up.
         if (!run.stop.isRequested()) {
-            run.stopNanos = NanoClock.nanos();
+            run.stopNanos = callbacks.workClock.getAsLong();
             run.stop.request();
-            run.worker.interrupt();
+            if (!run.hasReturned) {
+                run.worker.interrupt();
+            }
         }
         try {
-            if (!run.haveHooksStarted) {
+            if (!run.haveHooksStarted && (!run.hasReturned || run.stop.hasHooks())) {
                 run.hooks.start();
                 run.haveHooksStarted = true;
                 run.busyThreads++;
@@ -229,6 +274,9 @@ final class LeaderTaskRunner {
         } catch (OutOfMemoryError e) {
             // The leadership must end all the same. The next request tries again, and the health check sees a task that
             // hangs.
+        }
+        if (run.hasEnded()) {
+            current = null;
         }
     }
 
@@ -264,7 +312,7 @@ final class LeaderTaskRunner {
     }
 
     private void runTask(Run run) {
-        long beganNanos = NanoClock.nanos();
+        long beganNanos = callbacks.workClock.getAsLong();
         Throwable failure = null;
         try {
             callbacks.task.run(run.lead);
@@ -274,11 +322,11 @@ final class LeaderTaskRunner {
         Duration backOff = null;
         // Log before the run ends, because the process may exit directly after that.
         try {
-            boolean wasStopped = run.lead.isStopRequested();
-            backOff = onReturned(run, wasStopped, failure != null, NanoClock.nanos() - beganNanos);
+            boolean wasStopped = onReturned(run, failure != null);
+            backOff = updateBackOff(failure != null && !wasStopped, callbacks.workClock.getAsLong() - beganNanos);
             if (backOff != null) {
                 LOG.error("{} has failed", name, failure);
-            } else if (!wasStopped) {
+            } else if (!wasStopped && !run.stop.hasHooks()) {
                 LOG.info(
                         "{} has returned by itself. This node goes on leading, and does not start it again under token {}",
                         name,
@@ -300,25 +348,42 @@ final class LeaderTaskRunner {
                 && thrown.getSuppressed().length == 0;
     }
 
-    /** Returns the back-off if the task has failed by itself, and otherwise null. */
-    private synchronized @Nullable Duration onReturned(Run run, boolean wasStopped, boolean hasThrown, long ranNanos) {
-        Callbacks.BackOff limits = callbacks.backOff == null ? Callbacks.BackOff.DEFAULT : callbacks.backOff;
-        Duration previous = ranNanos > limits.most().toNanos() ? null : lastBackOff;
-        lastBackOff = hasThrown && !wasStopped ? limits.after(previous) : null;
-        if (!wasStopped && wanted == run.lead) {
+    /** Starts the hooks, unless the task has returned by itself. Returns whether the task had been asked to stop. */
+    private synchronized boolean onReturned(Run run, boolean hasThrown) {
+        run.hasReturned = true;
+        // The task may see the end of its lease before the event loop does.
+        boolean wasStopped = run.lead.isStopRequested();
+        if (hasThrown && !wasStopped && wanted == run.lead) {
             wanted = null;
         }
+        if (hasThrown || wasStopped) {
+            requestStop();
+        }
+        return wasStopped;
+    }
+
+    /** Returns the back-off if the task has failed by itself, and otherwise null. */
+    private synchronized @Nullable Duration updateBackOff(boolean hasFailed, long ranNanos) {
+        Callbacks.BackOff limits = callbacks.backOff == null ? Callbacks.BackOff.DEFAULT : callbacks.backOff;
+        Duration previous = ranNanos > limits.most().toNanos() ? null : lastBackOff;
+        lastBackOff = hasFailed ? limits.after(previous) : null;
         return lastBackOff;
     }
 
     private void onThreadEnded(Run run) {
         synchronized (this) {
-            if (--run.busyThreads > 0) {
+            run.busyThreads--;
+            if (!run.hasEnded()) {
                 return;
             }
             current = null;
             notifyAll();
-            startIfWanted();
+            pauses++; // onEnd comes before the next run, but must not be called under the monitor
+        }
+        try {
+            run.onEnd.run();
+        } finally {
+            resume();
         }
         if (run.hasLostLeadership) {
             onLeftOverEnded.run();

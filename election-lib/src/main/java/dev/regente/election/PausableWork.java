@@ -23,6 +23,17 @@ public interface PausableWork {
      */
     Optional<String> awaitEnd(Thread requester, BooleanSupplier leads);
 
+    /**
+     * Returns whether work that has outlasted a call of {@link #awaitEnd} still runs. The node then refuses a preemption
+     * at once, without a pause. Must not block. The default returns false, so each preemption pauses the work.
+     *
+     * @param onEnd if the result is true, call this when that work has ended, before it can begin again and with no lock
+     *     held, so that the preemption can proceed. It does not block, and replaces that of an earlier call
+     */
+    default boolean watchOverdueWork(Runnable onEnd) {
+        return false;
+    }
+
     /** Ends one pause. Must not block. */
     void resume();
 }

@@ -27,19 +27,29 @@ final class StopSignal {
         hooks.removeLastOccurrence(hook);
     }
 
+    synchronized boolean hasHooks() {
+        return !hooks.isEmpty();
+    }
+
     private synchronized @Nullable AutoCloseable pollNewest() {
         return hooks.pollLast();
     }
 
-    /** Runs all hooks, the newest first, and then throws the first exception of any of them. */
+    /** Runs all hooks, the newest first, and then throws their first error, or else their first exception. */
     void runHooks() throws Exception {
         Exception first = null;
+        Error firstError = null;
         for (AutoCloseable hook = pollNewest(); hook != null; hook = pollNewest()) {
             try {
                 hook.close();
             } catch (Exception e) {
                 first = first == null ? e : first;
+            } catch (Error e) {
+                firstError = firstError == null ? e : firstError;
             }
+        }
+        if (firstError != null) {
+            throw firstError;
         }
         if (first != null) {
             throw first;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The promises of {@code whileLeader}, on real nodes. An interrupted task returns only when the test lets it. */
 class WhileLeaderIT {
@@ -336,32 +337,74 @@ class WhileLeaderIT {
         assertThat(work).endsWith("1 returns");
     }
 
+    enum Exit {
+        TASK,
+        ON_REVOKED,
+        STOP_HOOK,
+        STOP_HOOK_DURING_SHUTDOWN,
+        LISTENER_OF_LEADER,
+        OTHER_THREAD
+    }
+
+    /** Its task ignores the request to stop, and ends the process with 4 if it is awaited as it should be. */
     static final class ExitingTask {
         public static void main(String[] arguments) throws Exception {
+            Exit exit = Exit.valueOf(arguments[0]);
+            CompletableFuture<Lead> begun = new CompletableFuture<>();
             Election node = Election.builder("exit")
                     .node(1)
                     .peers("1=127.0.0.1:0")
                     .volatileData()
                     .withoutWarmUp()
-                    .whileLeader(lead -> System.exit(3), Duration.ofMinutes(10))
+                    .lease(LEASE)
+                    .listener(event ->
+                            exitIf(exit == Exit.LISTENER_OF_LEADER && event.kind() == ElectionEvent.Kind.ELECTED))
+                    .onRevoked((lead, reason) -> exitIf(exit == Exit.ON_REVOKED))
+                    .whileLeader(lead -> work(exit, lead, begun), NO_LIMIT)
                     .build();
             Runtime.getRuntime().addShutdownHook(new Thread(node::close));
             node.start();
+            Lead lead = begun.join();
+            exitIf(exit == Exit.OTHER_THREAD || exit == Exit.STOP_HOOK_DURING_SHUTDOWN);
+            if (exit != Exit.LISTENER_OF_LEADER) {
+                lead.end();
+            }
             new Semaphore(0).acquire();
+        }
+
+        private static void work(Exit exit, Lead lead, CompletableFuture<Lead> begun) throws InterruptedException {
+            exitIf(exit == Exit.TASK);
+            lead.onStop(() -> {
+                Thread.sleep(300);
+                if (exit == Exit.OTHER_THREAD && lead.isValid()) {
+                    Runtime.getRuntime().halt(4);
+                }
+                exitIf(exit == Exit.STOP_HOOK || exit == Exit.STOP_HOOK_DURING_SHUTDOWN);
+            });
+            begun.complete(lead);
+            new Semaphore(0).acquireUninterruptibly();
+        }
+
+        private static void exitIf(boolean condition) {
+            if (condition) {
+                System.exit(3);
+            }
         }
     }
 
-    @Test
-    void exitFromTheTaskDoesNotWaitForIt() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void onlyAnExitFromOutsideTheElectionWaitsForTheTask(Exit exit) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String path =
                 System.getProperty("java.class.path") + File.pathSeparator + System.getProperty("jdk.module.path", "");
-        Process process = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", path, ExitingTask.class.getName())
+        Process process = new ProcessBuilder(
+                        java, "-XX:TieredStopAtLevel=1", "-cp", path, ExitingTask.class.getName(), exit.name())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         opened.add(process::destroyForcibly);
         await(() -> !process.isAlive());
-        assertThat(process.exitValue()).isEqualTo(3);
+        assertThat(process.exitValue()).isEqualTo(exit == Exit.OTHER_THREAD ? 4 : 3);
     }
 
     @Test

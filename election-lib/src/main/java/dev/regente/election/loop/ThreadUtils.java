@@ -1,6 +1,5 @@
 package dev.regente.election.loop;
 
-import java.util.Arrays;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -53,12 +52,5 @@ public final class ThreadUtils {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;
-    }
-
-    /** Returns whether a thread with this stack is in {@code System.exit}, which waits for the shutdown hooks. */
-    public static boolean isExiting(StackTraceElement[] stack) {
-        return Arrays.stream(stack)
-                .anyMatch(frame -> frame.getMethodName().equals("exit")
-                        && frame.getClassName().equals(Runtime.class.getName()));
     }
 }

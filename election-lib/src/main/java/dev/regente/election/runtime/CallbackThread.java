@@ -1,6 +1,7 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.loop.ExitingThreads;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
@@ -9,6 +10,7 @@ import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.ThreadUtils;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -66,6 +68,7 @@ public final class CallbackThread {
     private Callback next;
 
     private volatile String running = "a callback";
+    private volatile Thread lastCaller;
     private volatile boolean isBusy;
     private volatile long busySinceNanos;
     /** Whether the running callback has been logged as stuck already. */
@@ -160,8 +163,13 @@ public final class CallbackThread {
             }
             add("the end of the queue", () -> done.complete(null));
         }
-        boolean exits = isBusy && ThreadUtils.isExiting(stackTrace());
-        if (!exits && !ThreadUtils.await(done, ThreadUtils.LIMIT_MILLIS)) {
+        long end = NanoClock.nanos() + TimeUnit.MILLISECONDS.toNanos(ThreadUtils.LIMIT_MILLIS);
+        while (!ThreadUtils.await(done, ExitingThreads.CHECK_MILLIS) && end - NanoClock.nanos() > 0) {
+            if (ExitingThreads.find().stream().anyMatch(exiting -> exiting == lastCaller)) {
+                return;
+            }
+        }
+        if (!done.isDone()) {
             LOG.error(
                     "{} stopped waiting for the application's callbacks to finish: {}",
                     self,
@@ -222,6 +230,7 @@ public final class CallbackThread {
         if (callback != null) {
             running = callback.name;
             busySinceNanos = NanoClock.nanos();
+            lastCaller = Thread.currentThread();
             isBusy = true;
             callback.work.run();
             return true;

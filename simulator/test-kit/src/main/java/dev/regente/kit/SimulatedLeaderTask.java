@@ -41,6 +41,8 @@ final class SimulatedLeaderTask {
         /** How many of the task and its stop hooks have not returned. */
         int busy = 1;
 
+        boolean hasReturned;
+        boolean hasFailed;
         boolean isStopping;
         boolean isPastLimit;
         boolean isLeftOver;
@@ -89,18 +91,28 @@ final class SimulatedLeaderTask {
         }
         if (input instanceof GiveUp it) {
             waitingRequests.add(it.request());
-        } else if (input instanceof Ended it && it.isLost() && current != null && !current.isLeftOver) {
+        } else if (input instanceof Ended it && it.isLost() && isRunning() && !current.isLeftOver) {
             current.isLeftOver = true;
             request(new ElectionAsk.Eligible(false, TASK_RUNS));
         }
-        requestStop();
+        if (input instanceof Ended || isRunning()) {
+            requestStop();
+        }
+    }
+
+    /** Returns whether there is something to wait for: the task, or the hooks that it has left. */
+    private boolean isRunning() {
+        return current != null && (current.busy > 0 || current.lead.hasStopHooks());
     }
 
     /** Passes on the requests that need not wait any longer, and starts the task if it should run. Called after each event. */
     void advance() {
-        if (current == null || current.isLeftOver || current.isPastLimit) {
+        if (current != null && current.hasFailed) {
+            requestStop();
+        }
+        if (!isRunning() || current.isLeftOver || current.isPastLimit) {
             waitingRequests.forEach(ask -> request(
-                    current != null && ask instanceof ElectionAsk.HandOff transfer
+                    isRunning() && ask instanceof ElectionAsk.HandOff transfer
                             ? new ElectionAsk.DeclineHandOff(transfer.target(), TASK_RUNS)
                             : ask));
             waitingRequests.clear();
@@ -109,6 +121,7 @@ final class SimulatedLeaderTask {
             Run run = new Run();
             current = run;
             run.worker = tasks.start(() -> runTask(run));
+            advance(); // the task may have failed already
         }
     }
 
@@ -127,7 +140,12 @@ final class SimulatedLeaderTask {
             run.isStopping = true;
             run.busy++;
             AutoCloseable hooks = run.lead.requestStop();
-            tasks.interrupt(run.worker);
+            if (!run.hasReturned) {
+                tasks.interrupt(run.worker);
+            } else if (!run.lead.hasStopHooks()) {
+                onReturned(run);
+                return;
+            }
             tasks.schedule("task-limit", limitNanos, () -> run.isPastLimit = true);
             tasks.start(() -> {
                 tryRun(hooks);
@@ -138,17 +156,17 @@ final class SimulatedLeaderTask {
 
     private void runTask(Run run) {
         boolean hasFailed = !tryRun(() -> code.run(run.lead));
-        if (!run.lead.isStopRequested()) {
+        run.hasReturned = true;
+        if (hasFailed && !run.lead.isStopRequested()) {
+            run.hasFailed = true;
             wanted = null;
-            if (hasFailed) {
-                request(new ElectionAsk.StepDown(BACK_OFF_NANOS, "whileLeader failed"));
-            }
+            waitingRequests.add(new ElectionAsk.StepDown(BACK_OFF_NANOS, "whileLeader failed"));
         }
         onReturned(run);
     }
 
     private void onReturned(Run run) {
-        if (--run.busy == 0) {
+        if (--run.busy == 0 && run.isStopping) {
             current = null;
             if (run.isLeftOver) {
                 request(new ElectionAsk.Eligible(true, ""));

@@ -97,7 +97,10 @@ public final class FakeElection implements LeaderElection {
         return this;
     }
 
-    /** Waits until the task of the latest leadership has returned. Returns false if it still runs after {@code atMost}. */
+    /**
+     * Waits until the task of the latest leadership has returned, and its stop hooks too if it was asked to stop. Returns
+     * false if one still runs after {@code atMost}.
+     */
     public boolean awaitTaskEnd(Duration atMost) throws InterruptedException {
         TaskRun last;
         synchronized (this) {
@@ -108,7 +111,7 @@ public final class FakeElection implements LeaderElection {
 
     /** Calls {@link #stopGracefully(RevokeReason, Duration)} as {@link Election#close} does, with a limit of 30 seconds. */
     public FakeElection stopGracefully() throws InterruptedException {
-        return stopGracefully(RevokeReason.CLOSED, Duration.ofSeconds(30));
+        return stopGracefully(RevokeReason.CLOSED, TaskRun.LIMIT);
     }
 
     /**

@@ -4,16 +4,23 @@ import dev.regente.election.Lead;
 import dev.regente.election.LeaderTask;
 import dev.regente.election.NotLeaderException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** One run of the task of a {@link FakeElection}, which lasts until its stop hooks have returned too. Thread-safe. */
 final class TaskRun {
+    static final Duration LIMIT = Duration.ofSeconds(30);
+
     private final Lead lead;
     private final Thread worker;
-    /** Counts the task and its hooks. */
-    private final CountDownLatch running = new CountDownLatch(2);
+    /** Completes when the task and the hooks that have been started have returned. */
+    private volatile CompletableFuture<Void> ended;
+
+    private final CompletableFuture<Void> taskEnded = new CompletableFuture<>();
+    private final CompletableFuture<Void> hooksEnded = new CompletableFuture<>();
     /** The thread of the stop hooks; null until the task is asked to stop. */
     private volatile @Nullable Thread hooks;
 
@@ -23,6 +30,7 @@ final class TaskRun {
     /** Creates a run that first waits for {@code previous}, and calls {@code stepDown} if the task fails by itself. */
     TaskRun(LeaderTask task, Lead lead, @Nullable TaskRun previous, Runnable stepDown) {
         this.lead = lead;
+        ended = taskEnded;
         worker = new Thread(() -> run(task, previous, stepDown), "regente-leader-task-" + lead.token());
         worker.setDaemon(true);
     }
@@ -32,16 +40,12 @@ final class TaskRun {
     }
 
     private void run(LeaderTask task, @Nullable TaskRun previous, Runnable stepDown) {
-        boolean isInterrupted = false;
-        while (previous != null && previous.running.getCount() > 0) {
-            try {
-                previous.running.await();
-            } catch (InterruptedException e) {
-                isInterrupted = true;
-            }
+        boolean waits = previous != null && !previous.ended.isDone();
+        if (waits) {
+            previous.ended.join();
         }
         try {
-            if (!isInterrupted) {
+            if (!waits || !Thread.currentThread().isInterrupted()) {
                 task.run(lead);
             }
             markReturned();
@@ -49,20 +53,26 @@ final class TaskRun {
             if (markReturned()) {
                 onThrownWhileStopping(e);
             } else {
+                stopAfterFailure();
                 stepDown.run();
                 print(e);
             }
         } finally {
-            running.countDown();
+            taskEnded.complete(null);
         }
+    }
+
+    private void stopAfterFailure() {
+        requestStop();
+        hooksEnded
+                .copy()
+                .completeOnTimeout(null, LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Returns whether the task had been asked to stop. */
     private synchronized boolean markReturned() {
         hasReturned = true;
-        if (hooks == null) {
-            running.countDown();
-        }
         return hooks != null;
     }
 
@@ -80,11 +90,17 @@ final class TaskRun {
 
     /** Sets the flag, interrupts the task and starts its hooks, all at most once. */
     synchronized void requestStop() {
-        if (hooks != null || hasReturned) {
+        if (hooks != null) {
             return;
         }
+        ended = CompletableFuture.allOf(taskEnded, hooksEnded);
         AutoCloseable all = lead.requestStop();
-        worker.interrupt();
+        if (!hasReturned) {
+            worker.interrupt();
+        } else if (!lead.hasStopHooks()) {
+            hooksEnded.complete(null);
+            return;
+        }
         Thread thread = new Thread(
                 () -> {
                     try {
@@ -92,7 +108,7 @@ final class TaskRun {
                     } catch (Throwable e) {
                         onThrownWhileStopping(e);
                     } finally {
-                        running.countDown();
+                        hooksEnded.complete(null);
                     }
                 },
                 worker.getName() + "-stop");
@@ -124,6 +140,12 @@ final class TaskRun {
     }
 
     boolean awaitEnd(Duration atMost) throws InterruptedException {
-        return running.await(TimeUnit.NANOSECONDS.convert(atMost), TimeUnit.NANOSECONDS);
+        try {
+            // The task may be asked to stop during the wait, which adds its hooks.
+            taskEnded.thenCompose(nothing -> ended).get(TimeUnit.NANOSECONDS.convert(atMost), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException e) {
+            return false;
+        }
     }
 }

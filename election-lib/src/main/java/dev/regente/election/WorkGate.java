@@ -1,0 +1,165 @@
+package dev.regente.election;
+
+import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.runtime.CallbackThread;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds back each transfer and step-down until the leader's work has ended, and then passes it to the kernel. No method
+ * blocks: each request waits on a thread of its own, in a {@link WorkPause}.
+ */
+final class WorkGate {
+    /**
+     * How long the result of a leadership transfer is held back so that the application's {@code onRevoked} callback
+     * can run first.
+     */
+    private static final long REVOKED_MILLIS = 3_000;
+    /** A node that wants the leadership keeps asking, so its request is outdated after its hold-down and this many timeouts. */
+    private static final int REQUEST_TIMEOUTS = 10;
+
+    /** The node's event loop. */
+    interface Loop {
+        /** Queues a task. Its result is empty if the node ends first. */
+        <T> CompletableFuture<Optional<T>> submit(Supplier<T> task);
+    }
+
+    private record WantedTransfer(NodeId target, Lead lead, long untilNanos) {}
+
+    private final ElectionState state;
+    private final ElectionConfig config;
+    private final Loop loop;
+    private final Consumer<Ask> kernel;
+    private final Set<Ask> waitingRequests = ConcurrentHashMap.newKeySet();
+    /** The latest transfer for which the kernel has asked. */
+    private volatile @Nullable WantedTransfer wanted;
+
+    WorkGate(ElectionState state, ElectionConfig config, Loop loop, Consumer<Ask> kernel) {
+        this.state = state;
+        this.config = config;
+        this.loop = loop;
+        this.kernel = kernel;
+    }
+
+    /**
+     * Answers the kernel's request for a transfer, such as a preemption. Returns false if the application must answer.
+     * Called on the event loop.
+     */
+    boolean answerTransferRequest(NodeId target) {
+        Lead lead = state.findValidLead();
+        if (lead != null && !config.asksBeforeHandOff()) {
+            long lifeNanos = REQUEST_TIMEOUTS * config.timeout().toNanos()
+                    + config.preemption().toProtocol().holdDownNanos();
+            wanted = new WantedTransfer(target, lead, state.callbacks.workClock.getAsLong() + lifeNanos);
+        }
+        if (watchOverdueWork()) {
+            // Another wait would only keep the remaining work stopped.
+            kernel.accept(new ElectionAsk.DeclineHandOff(target, WorkPause.TASK_RUNS));
+        } else if (config.asksBeforeHandOff()) {
+            return false;
+        } else {
+            askAfterWork(new ElectionAsk.HandOff(target), Thread.currentThread());
+        }
+        return true;
+    }
+
+    private boolean watchOverdueWork() {
+        return state.task.watchOverdueWork(this::onOverdueWorkEnded)
+                || state.pausableWork.stream().anyMatch(work -> work.watchOverdueWork(this::onOverdueWorkEnded));
+    }
+
+    /** Repeats a refused preemption at once, because by the target's next request the same long work may run again. */
+    private void onOverdueWorkEnded() {
+        WantedTransfer last = wanted;
+        if (last != null
+                && last.lead().isValid()
+                && last.untilNanos() - state.callbacks.workClock.getAsLong() > 0
+                && !watchOverdueWork()) {
+            pauseAndAsk(new ElectionAsk.HandOff(last.target()), Thread.currentThread());
+        }
+    }
+
+    /** Passes a request to the kernel, after the leader's work if it would end the leadership. Called on the event loop. */
+    void askAfterWork(Ask ask, Thread requester) {
+        boolean endsLeadership = ask instanceof ElectionAsk.HandOff || ask instanceof ElectionAsk.StepDown;
+        if (endsLeadership && state.hasWork() && state.isLeading()) {
+            pauseAndAsk(ask, requester);
+        } else {
+            kernel.accept(ask);
+        }
+    }
+
+    private void pauseAndAsk(Ask ask, Thread requester) {
+        if (!waitingRequests.add(ask)) {
+            return;
+        }
+        WorkPause pause = new WorkPause(state, requester);
+        ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
+            Ask decision = awaitWork(ask, pause);
+            loop.submit(() -> {
+                        waitingRequests.remove(ask);
+                        kernel.accept(decision);
+                        return watchOverdueWork();
+                    })
+                    .join();
+            pause.resume();
+        });
+    }
+
+    /** Waits for the paused work, and returns the request, or the refusal of a transfer whose work has not ended. */
+    private static Ask awaitWork(Ask ask, WorkPause pause) {
+        if (ask instanceof ElectionAsk.HandOff transfer) {
+            // The reason is sent to the target, so it is a short code and not the application's text.
+            return pause.awaitBeforeTransfer().isEmpty()
+                    ? ask
+                    : new ElectionAsk.DeclineHandOff(transfer.target(), WorkPause.TASK_RUNS);
+        }
+        pause.awaitBeforeStepDown();
+        return ask;
+    }
+
+    /** Implements {@link Election#handOff}. Thread-safe. */
+    CompletableFuture<HandOffResult> handOff(@Nullable NodeId target) {
+        CallbackThread thread = state.callbackThread();
+        // The result normally completes after onRevoked has run. If the caller is itself a callback, it may block the
+        // callback thread while it waits for the result, so the result must not wait for onRevoked.
+        boolean followsRevoked = !thread.isCurrentThread();
+        CompletableFuture<HandOffResult> answer = new CompletableFuture<>();
+        Supplier<HandOffResult> transfer = () -> {
+            HandOffResult result = state.handOff(target, () -> kernel.accept(new ElectionAsk.HandOff(target)));
+            if (result.done() && followsRevoked) {
+                thread.add("the result of a leadership transfer", () -> answer.complete(result));
+            }
+            return result;
+        };
+        WorkPause pause = new WorkPause(state, Thread.currentThread());
+        CompletableFuture<Optional<HandOffResult>> atOnce = pause.mayBlock() ? null : loop.submit(transfer);
+        // Use a new thread: the application may have blocked every pool, and the code that it chains to the future may
+        // block too.
+        ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
+            CompletableFuture<Optional<HandOffResult>> decision = atOnce != null
+                    ? atOnce
+                    : pause.awaitBeforeTransfer()
+                            .map(refusal -> CompletableFuture.completedFuture(
+                                    Optional.of(new HandOffResult(false, target, refusal))))
+                            .orElseGet(() -> loop.submit(transfer));
+            String why = ThreadUtils.await(decision, ThreadUtils.LIMIT_MILLIS) ? "stopped" : "does-not-answer";
+            decision.complete(Optional.empty());
+            HandOffResult result = decision.join().orElse(new HandOffResult(false, target, why));
+            pause.resume();
+            if (result.done() && followsRevoked) {
+                ThreadUtils.await(answer, REVOKED_MILLIS);
+            }
+            answer.complete(result);
+        });
+        return answer;
+    }
+}

@@ -1,0 +1,54 @@
+package dev.regente.kit;
+
+import dev.regente.election.LeaderTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** A runner of the leader's task, whose election does what {@link LeaderWorkIT} says. */
+public interface TaskHost {
+    /** What can happen to a leader. */
+    enum Cause {
+        TRANSFER,
+        /** The election refuses the target, after the work has stopped. */
+        REFUSED_TRANSFER,
+        PREEMPTION,
+        STEP_DOWN,
+        CLOSE,
+        LOST_LEASE,
+        /** The task can see the end of the lease before the election does. */
+        PROCESS_PAUSE,
+        NEW_TOKEN,
+        /** The limit passes while the work does not end. */
+        LIMIT,
+        TASK_FAILS
+    }
+
+    /** Sets the task, and what to call at the moment of a transfer. */
+    void open(LeaderTask task, Runnable onTransfer);
+
+    void elect();
+
+    boolean leads();
+
+    /** Begins a cause, without waiting for the work. */
+    void apply(Cause cause);
+
+    /** Returns whether every request has been answered. */
+    boolean hasAnswered();
+
+    /** Returns whether the node may be elected. */
+    default boolean isCandidate() {
+        return true;
+    }
+
+    /** Lets a little virtual time pass. */
+    default void step() {}
+
+    /** Lets the task or a hook wait, and swallows interrupts. */
+    default void blockUntil(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            Thread.interrupted();
+            LockSupport.parkNanos(500_000);
+        }
+    }
+}
