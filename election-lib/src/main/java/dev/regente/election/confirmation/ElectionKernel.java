@@ -336,11 +336,16 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             return;
         }
         node.beginEvent(host);
+        boolean wasWithholding = roles.preVotes.isWithholding();
         event.dispatch(this, host);
         // One step may make the next one ready. For example, the winner's own acknowledgement may activate its term,
         // which sends heartbeats.
         for (Outbox.FollowUp step = outbox.pollReady(); step != null; step = outbox.pollReady()) {
             performStep(step);
+        }
+        // Many kinds of event can give this node its right to vote.
+        if (wasWithholding && roles.maySeekLeader()) {
+            roles.preVotes.sendDelayedYes();
         }
     }
 

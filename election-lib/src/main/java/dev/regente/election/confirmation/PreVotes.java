@@ -5,6 +5,7 @@ import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.LocalNode;
+import dev.regente.election.protocol.Rule;
 import java.util.TreeMap;
 
 /**
@@ -18,6 +19,7 @@ final class PreVotes {
     private final Voter voter;
     private final Follower follower;
     private final Leader leader;
+    private final CandidateCheck eligibility;
 
     /** The nodes that got a no, and are sent a yes when the answer changes. */
     private final TreeMap<NodeId, RefusedPreVote> refused = new TreeMap<>();
@@ -25,11 +27,23 @@ final class PreVotes {
     /** The boot number and the round number of a refused pre-vote, which the later yes must repeat. */
     private record RefusedPreVote(int boot, long round) {}
 
-    PreVotes(LocalNode node, Voter voter, Follower follower, Leader leader) {
+    PreVotes(LocalNode node, Voter voter, Follower follower, Leader leader, CandidateCheck eligibility) {
         this.node = node;
         this.voter = voter;
         this.follower = follower;
         this.leader = leader;
+        this.eligibility = eligibility;
+    }
+
+    /** A yes that no vote can follow would let the candidate raise its term again and again. */
+    private boolean mayGrant() {
+        return !node.enforces(Rule.PRE_VOTE_ONLY_IF_VOTING)
+                || (eligibility.findNonVotingReason() == null && !voter.hasWriteFailed());
+    }
+
+    /** Returns whether a node that got a no must wait for this node's right to vote. */
+    boolean isWithholding() {
+        return !refused.isEmpty() && !mayGrant();
     }
 
     /** Answers a pre-vote. If the answer is no, remembers the sender for {@link #sendDelayedYes}. */
@@ -46,9 +60,10 @@ final class PreVotes {
 
     /**
      * Creates an answer, with the leader that this node knows, the time for which it still honours that leader's lease,
-     * and the term of its last vote.
+     * and the term of its last vote. It is a yes only if this node may vote.
      */
-    PreCheckAnswer createAnswer(NodeId to, int boot, long round, boolean yes) {
+    PreCheckAnswer createAnswer(NodeId to, int boot, long round, boolean wouldAgree) {
+        boolean yes = wouldAgree && mayGrant();
         boolean leads = leader.isSendingHeartbeats();
         boolean follows = !leads && follower.isFollowing();
         NodeId known = leads ? node.self() : follows ? follower.leader() : null;
@@ -56,10 +71,12 @@ final class PreVotes {
         return new PreCheckAnswer(boot, round, yes, known, term, voter.remainingBarrierNanos(to), voter.promisedTerm());
     }
 
-    /** Sends a yes to all nodes that got a no. */
+    /** Sends a yes to all nodes that got a no. If this node may not vote, they go on waiting. */
     void sendDelayedYes() {
-        refused.forEach((to, asked) -> node.send(to, createAnswer(to, asked.boot(), asked.round(), true)));
-        refused.clear();
+        if (mayGrant()) {
+            refused.forEach((to, asked) -> node.send(to, createAnswer(to, asked.boot(), asked.round(), true)));
+            refused.clear();
+        }
     }
 
     /** Forgets the refused nodes, because there is a leader: they will receive its heartbeats too, or ask again. */

@@ -66,7 +66,7 @@ final class RoleChanges implements Nominator.Confirmation {
         this.candidate = new Candidate(node, voter);
         this.leader = new Leader(node, voter, peers);
         this.members = new Reconfiguration(node, voter, peers, leader, eligibility::requestGreeting);
-        this.preVotes = new PreVotes(node, voter, follower, leader);
+        this.preVotes = new PreVotes(node, voter, follower, leader, eligibility);
         this.takeover = new PreferredLeaderTakeover(node, follower);
         this.damping = new FlapDamping(node);
         this.stagger = new Stagger(this);

@@ -162,7 +162,7 @@ final class ExplanationSentences {
             return "this node is not a candidate, because "
                     + describeReason(getDetail("because").substring(notCandidate.length()));
         } else if (hasDetail("voters") || hasDetail("because") || hasDetail(Explanation.NON_VOTING)) {
-            return "no node has been elected yet";
+            return "no candidate has the votes of a majority. If that lasts, ask each voter whether it can vote";
         }
         return describeLeaseStore();
     }

@@ -76,6 +76,8 @@ public enum Rule {
     ENDED_LEAD_STAYS_ENDED(8),
     /** R9: a node campaigns only after a majority has said that it would vote for it. */
     PRE_CHECK(9),
+    /** R9: a node that may not vote grants no pre-vote, neither unasked nor in a lap of the ring. */
+    PRE_VOTE_ONLY_IF_VOTING(9),
     /** R10: a voter does not refuse a candidate because of its rank. */
     PRIORITY_IS_NO_VETO(10),
     /**

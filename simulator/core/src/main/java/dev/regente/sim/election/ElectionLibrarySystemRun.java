@@ -73,6 +73,9 @@ final class ElectionLibrarySystemRun implements SystemRun {
         if (!hasRegister) {
             rules.addAll(ElectionSystem.parseDisabledRules(cluster, Rule.class));
         }
+        if (LibrarySettings.isOn(cluster, LibrarySettings.LEGACY_0_8)) {
+            rules.add(Rule.PRE_VOTE_ONLY_IF_VOTING);
+        }
         this.operator =
                 new MembershipOperator(scenario, rules.contains(Rule.ONE_VOTER_AT_A_TIME), (leader, next) -> true);
         this.hasFixedMembers = !scenario.changesMembers();

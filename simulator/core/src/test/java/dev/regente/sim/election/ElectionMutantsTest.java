@@ -67,6 +67,8 @@ class ElectionMutantsTest {
         // BackOffTest and FlappingTest count what these two save: without them no single run breaks a promise
         removed.add(Rule.STABLE_BEFORE_RESET);
         removed.add(Rule.DAMPED_RETURN);
+        // NonVotingNodeTest has this one, which shows only after minutes.
+        removed.add(Rule.PRE_VOTE_ONLY_IF_VOTING);
         assertThat(removed).containsExactlyInAnyOrder(Rule.values());
         assertThat(Arrays.stream(Rule.values()).mapToInt(Rule::number).distinct())
                 .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15);

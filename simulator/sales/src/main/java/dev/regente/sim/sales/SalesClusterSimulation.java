@@ -12,6 +12,7 @@ import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.PreemptionPolicy;
+import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sales.log.ReplicaWiring;
 import dev.regente.sales.replica.Position;
@@ -28,6 +29,7 @@ import dev.regente.sim.election.ElectionGuarantees;
 import dev.regente.sim.election.MembershipOperator;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Comparator;
 import java.util.List;
@@ -85,6 +87,9 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
                 .withTransferConsent(true)
                 .withStagger(scenario.cluster().staggers());
+        Set<Rule> removed = LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_0_8)
+                ? Set.of(Rule.PRE_VOTE_ONLY_IF_VOTING)
+                : Set.of();
         Application application = createApplication().savingNoticesIf(!world.hasFingerprint());
         if (applied.isEmpty() && backups.containsKey(node)) {
             application.advanceToSnapshot(backups.get(node));
@@ -92,7 +97,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
         }
         ReplicaKernel replica = createReplica(node, applied);
         return List.of(
-                new Part<>(ELECTION, new ElectionKernel(settings, BullyNominator::new)),
+                new Part<>(ELECTION, new ElectionKernel(settings, BullyNominator::new, removed)),
                 new Part<>(REPLICA, backups.containsKey(node) ? replica.checkingBackup() : replica),
                 new Part<>(Application.PART, application));
     }
