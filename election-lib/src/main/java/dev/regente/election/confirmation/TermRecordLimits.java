@@ -20,7 +20,7 @@ final class TermRecordLimits {
     /** The room for what differs between nodes, or grows without a change of members: terms, boots and flags. */
     private static final int RESERVE_BYTES = 96;
 
-    /** The room that a growing member list must leave, so that an old cluster can be as large as a new one. */
+    /** The room that a list must leave while it has only grown, so that its members can be replaced at any age. */
     private static final int HISTORY_BYTES = 800;
 
     /** The identity with the longest encoding. */
@@ -70,13 +70,21 @@ final class TermRecordLimits {
         }
         List<Configuration.Member> members = new ArrayList<>();
         for (Configuration.Member each : next.members()) {
-            disk = disk.withPeer(
-                    each.id(), LONGEST_IDENTITY, record.disk().peers().findRestoredBoot(each.id()));
-            members.add(new Configuration.Member(
-                    each.id(), each.role(), each.priority(), each.address(), LONGEST_IDENTITY));
+            if (!each.id().equals(disk.self())) {
+                disk = disk.withPeer(
+                        each.id(), LONGEST_IDENTITY, record.disk().peers().findRestoredBoot(each.id()));
+            }
+            // The list names the disk of a member only from the change that gives it a vote.
+            boolean isNew = now != null && now.member(each.id()).isEmpty();
+            long identity = isNew || each.identity() != 0 ? LONGEST_IDENTITY : 0;
+            members.add(new Configuration.Member(each.id(), each.role(), each.priority(), each.address(), identity));
         }
         Configuration largest = new Configuration(next.term(), next.version(), members);
-        return (now != null && next.members().size() > now.members().size())
+        // After a removal, an addition can be a return to the earlier size, so it may use all the room.
+        boolean hasOnlyGrown = now != null
+                && next.members().size() > now.members().size()
+                && now.history().removed().isEmpty();
+        return hasOnlyGrown
                 ? fits(record.with(disk).with(largest), HISTORY_BYTES)
                 : fits(record.with(disk).with(largest.with(next.history())), 0);
     }

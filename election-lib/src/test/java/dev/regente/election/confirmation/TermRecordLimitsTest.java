@@ -101,6 +101,31 @@ class TermRecordLimitsTest {
     }
 
     @Test
+    void clusterThatBeganLargeReturnsToItsSizeAtAnyAge() {
+        for (int id = 4; id < 25; id++) {
+            members.add(new Configuration.Member(NodeId.of(id), Roster.Role.OBSERVER, 0, "a".repeat(15), 0));
+        }
+        members.add(member(25, Roster.Role.VOTER, 15));
+        TermRecord record = ScriptedKernel.admitted();
+        for (int id = 4; id <= 25; id++) {
+            record = record.with(record.disk().withPeer(NodeId.of(id), Long.MAX_VALUE - id, 0));
+        }
+        node.start(record.with(new Configuration(1, 0, members)).withAck(1, ScriptedKernel.N3, 0));
+        long term = node.campaign(1, 2);
+        List.of(1, 2).forEach(peer -> node.receive(peer, new ElectionMessage.VoteGranted(node.boot(), term)));
+        List.of(1, 2).forEach(peer -> node.acknowledge(peer, term));
+        members.remove(24);
+        assertThat(change()).isEmpty();
+
+        for (int id = 26; id < 100; id++) {
+            assertThat(change(member(id, Roster.Role.OBSERVER, 15)))
+                    .as("node " + id)
+                    .isEmpty();
+            addAndRemove(id, 15);
+        }
+    }
+
+    @Test
     void recordThatAnEarlierReleaseHasFilledShrinks() {
         TermRecord full = ScriptedKernel.admitted();
         for (int id = 4; id < 100; id++) {
