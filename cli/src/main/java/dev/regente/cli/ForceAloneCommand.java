@@ -11,6 +11,7 @@ import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.members.AdminTransport;
 import dev.regente.election.members.EarlierReports;
 import dev.regente.election.members.StoppedNode;
+import dev.regente.election.picocli.DurationConverter;
 import dev.regente.election.picocli.SecurityOptions;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.runtime.FoundingHost;
@@ -29,10 +30,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -55,6 +59,13 @@ import picocli.CommandLine.Spec;
 final class ForceAloneCommand implements Callable<Integer> {
     static final String NAME = "force-alone";
 
+    private static final String UNKNOWN_RISKS = """
+            This command cannot rule out two more risks:
+            - Tokens can repeat if another directory of this cluster was forced before, or if this node has missed another jump of the \
+            tokens, as an observer does. Keep that directory stopped, and raise the term above the highest token of your guards: see "Tokens have started again" in the manual.
+            - If this node was removed from a cluster that still exists, the voters whose peers list it stop for good when they reach it. \
+            Take it out of their peers first. If they have stopped, stop this node, and force the one of them that led last.""";
+
     private static final class RefusedException extends Exception {
         RefusedException(String reason) {
             super(reason + ". Nothing was changed");
@@ -72,6 +83,22 @@ final class ForceAloneCommand implements Callable<Integer> {
             paramLabel = "1=HOST:PORT,...",
             description = "The previous voters and this node, if the directory has no addresses or outdated ones.")
     private String peers;
+
+    @Option(
+            names = "--gone",
+            split = ",",
+            paramLabel = "NODE",
+            description = "Voters that do not run, although their addresses accept connections, as a proxy does."
+                    + " They are still asked.")
+    private List<Integer> gone = new ArrayList<>();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description =
+                    "On a slow link or machine: the --timeout of the nodes. A connection may take four times as long.")
+    private Duration timeout = Duration.ofMillis(500);
 
     @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean isConfirmed;
@@ -101,15 +128,17 @@ final class ForceAloneCommand implements Callable<Integer> {
     private void force(StoppedNode node) throws RefusedException, StorageException, IOException, InterruptedException {
         if (id != null && id != node.id().number()) {
             throw new RefusedException(data + " belongs to node " + node.id().number() + ", not to node " + id);
-        } else if (!node.hasTakenPart()) {
+        } else if (!node.votes().hasTakenPart()) {
             throw new RefusedException(
-                    data + " has never taken part in a cluster, so it has none of its data: choose a node that has");
+                    data
+                            + " has never taken part in an election, so it is new or was wiped, and lacks the votes and data of the cluster: choose a node that has");
         }
         List<Member> members = listMembers(node);
         Member self = findSelf(node, members);
         Voters voters = new Voters(members);
         refuseIfClusterRuns(node, voters);
         print(describeLoss(node, voters));
+        print(UNKNOWN_RISKS);
         if (!isConfirmed) {
             print("Make node " + node.id().number() + " the only voter? Type yes to go on.");
             String answer = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();
@@ -120,14 +149,23 @@ final class ForceAloneCommand implements Callable<Integer> {
             refuseIfClusterRuns(node, voters);
         }
         long floor = node.forceAlone(self);
-        print("Node " + node.id().number() + " is now the only voter, and its tokens continue above " + floor
-                + ". Start it as usual.");
-        print("To bring another node back, start it with an empty data directory and --join --founds-only-with-all.");
+        print("Node " + node.id().number() + " is now the only voter, and its tokens continue above " + floor + ".");
+        print(describeNextSteps(node, self));
+    }
+
+    private static String describeNextSteps(StoppedNode node, Member self) {
+        if (node.hasNamedElections()) {
+            return "Start it with only itself as its peers: " + self.id().number() + "=" + self.address() + "\n"
+                    + "To bring other nodes back, stop it. Then start it and them with the same list of all as their peers,"
+                    + " and give the others empty data directories and foundsOnlyWithAll().";
+        }
+        return "Start it as usual.\n"
+                + "To bring another node back, start it with an empty data directory and --join --founds-only-with-all.";
     }
 
     /** Returns the stored members, with the additions and addresses of {@code --peers}. */
     private List<Member> listMembers(StoppedNode node) {
-        List<Member> members = new ArrayList<>(node.listMembers());
+        List<Member> members = new ArrayList<>(node.votes().listMembers());
         if (peers != null) {
             ElectionConfig given = Election.builder(node.cluster())
                     .node(node.id().number())
@@ -171,10 +209,11 @@ final class ForceAloneCommand implements Callable<Integer> {
     private void refuseIfClusterRuns(StoppedNode node, Voters voters) throws RefusedException, InterruptedException {
         Set<NodeId> running = new TreeSet<>();
         // A mistake in --peers must not hide a cluster at the stored addresses.
-        Set<Member> asked = new LinkedHashSet<>(new Voters(node.listMembers()).members());
+        Set<Member> asked = new LinkedHashSet<>(new Voters(node.votes().listMembers()).members());
         asked.addAll(voters.members());
+        Map<Integer, String> silent = new TreeMap<>();
         for (Member voter : asked) {
-            Optional<NodeReport> report = ask(node, voter).filter(NodeReport::isRunning);
+            Optional<NodeReport> report = ask(node, voter, silent).filter(NodeReport::isRunning);
             if (report.isPresent() && report.get().leader() != null) {
                 throw new RefusedException(describe(voter) + " reports that node "
                         + report.get().leader().number()
@@ -187,12 +226,23 @@ final class ForceAloneCommand implements Callable<Integer> {
             throw new RefusedException("a majority of the voters runs (" + LogPhrases.formatNodes(running)
                     + "), and may elect a leader at any time: stop them first");
         }
+        if (!gone.containsAll(silent.keySet())) {
+            throw new RefusedException("cannot tell whether " + String.join(" or ", silent.values())
+                    + " has a leader. If a node runs there, stop it, or raise --timeout. If you are sure that none does,"
+                    + " as behind a proxy, add --gone "
+                    + silent.keySet().stream().map(String::valueOf).collect(Collectors.joining(",")));
+        }
     }
 
-    /** Returns the voter's report; empty if nothing accepts a connection at its address. */
-    private Optional<NodeReport> ask(StoppedNode node, Member voter) throws RefusedException, InterruptedException {
+    /**
+     * Returns the voter's report; empty if no node responds at its address.
+     *
+     * @param silent receives the voter's number and a description, if the address accepts a connection all the same
+     */
+    private Optional<NodeReport> ask(StoppedNode node, Member voter, Map<Integer, String> silent)
+            throws RefusedException, InterruptedException {
         // The question holds no secret, so it may go to other machines without credentials.
-        var transport = new AdminTransport(node.cluster(), node.id(), findCredentials(), true, Duration.ofMillis(500));
+        var transport = new AdminTransport(node.cluster(), node.id(), findCredentials(), true, timeout);
         String problem = "its answer does not say";
         try {
             String answer = transport.sendRequest(voter.id(), voter.address(), FoundingHost.REQUEST);
@@ -202,7 +252,10 @@ final class ForceAloneCommand implements Callable<Integer> {
                 return report;
             }
         } catch (MeshException e) {
-            if (e.isUnreachable()) {
+            if (e.isSilent()) {
+                silent.put(voter.id().number(), describe(voter) + " (" + e.getMessage() + ")");
+            }
+            if (e.isSilent() || e.isUnreachable()) {
                 return Optional.empty();
             }
             problem = e.getMessage();
@@ -228,7 +281,7 @@ final class ForceAloneCommand implements Callable<Integer> {
         Set<NodeId> dropped = voters.ids();
         dropped.remove(node.id());
         String found = "Node " + node.id().number() + " of the cluster '" + node.cluster() + "' last voted in term "
-                + node.findVotedTerm() + ".\n";
+                + node.votes().findVotedTerm() + ".\n";
         if (dropped.isEmpty()) {
             return found + "It knows no other voter. If another cluster has gone on without it, this node lacks that"
                     + " cluster's data, and leads beside it.";

@@ -50,8 +50,8 @@ public final class MembersCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "NODE",
-            description = "For add and move, the node's number and address, such as 4=HOST:PORT. For remove, only"
-                    + " its number, such as 4.")
+            description = "For add and move, the node's number and address, such as 4=HOST:PORT; add also takes"
+                    + " 4=HOST:PORT/observer or /witness. For remove, only its number, such as 4.")
     private String node;
 
     @Option(

@@ -4,18 +4,25 @@ import static dev.regente.support.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.cli.sales.Keytool;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionNode;
+import dev.regente.election.Eligibility;
+import dev.regente.election.Safety;
 import dev.regente.election.Security;
 import dev.regente.election.observe.Health;
 import dev.regente.election.tcp.LoopbackPorts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code regente node force-alone} on the directories of real nodes. */
 class ForceAloneIT {
@@ -67,7 +76,8 @@ class ForceAloneIT {
     }
 
     private String force(int status, String... options) {
-        Stream<String> command = Stream.of("node", "force-alone", "--data", data(1).toString());
+        // No running node may count as silent because the machine is busy.
+        Stream<String> command = Stream.of("node", "force-alone", "--data", data(1).toString(), "--timeout", "60s");
         return run(status, "", Stream.concat(command, Stream.of(options)).toArray(String[]::new));
     }
 
@@ -127,7 +137,13 @@ class ForceAloneIT {
 
         byte[] before = Files.readAllBytes(data(1).resolve("voters.journal"));
         for (String typed : List.of("", "\n", "no\n")) {
-            assertThat(run(1, typed, command)).contains("This drops nodes 2 and 3", "is lost", "Nothing was changed");
+            assertThat(run(1, typed, command))
+                    .contains(
+                            "This drops nodes 2 and 3",
+                            "is lost",
+                            "Tokens can repeat",
+                            "was removed",
+                            "Nothing was changed");
         }
         assertThat(data(1).resolve("voters.journal")).hasBinaryContent(before);
         assertThat(run(0, "yes\n", command)).contains("Node 1 is now the only voter");
@@ -143,7 +159,7 @@ class ForceAloneIT {
     }
 
     @Test
-    void commandRefusesUnlessItKnowsThatNoVoterHasALeader() throws Exception {
+    void wrongDirectoryOrCredentialsAreRefused() throws Exception {
         assertThat(force(1, "--yes")).contains("is not the data directory of a node");
         assertThat(data(1)).doesNotExist();
         start(1, 3).close();
@@ -151,14 +167,128 @@ class ForceAloneIT {
 
         startAll(3);
         running.remove(1).close();
-        assertThat(force(1, "--yes", "--key", key))
-                .containsAnyOf("a cluster still works", "a majority of the voters runs");
+        String otherKey = directory.resolve("other.key").toString();
+        run(0, "", "key", otherKey);
         assertThat(force(1, "--yes")).contains("cannot tell whether node 2 at");
-        assertThat(force(1, "--yes", "--key", key + ".missing")).contains("cluster.key.missing");
-        assertThat(force(1, "--yes", "--key", key, "--peers", LoopbackPorts.peers(3)))
-                .containsAnyOf("a cluster still works", "a majority of the voters runs");
+        assertThat(force(1, "--yes", "--gone", "2,3")).contains("cannot tell whether node 2 at");
+        assertThat(force(1, "--yes", "--gone", "2,3", "--key", otherKey)).contains("cannot tell whether node 2 at");
+        assertThat(force(1, "--yes", "--gone", "1,2,3", "--key", key + ".missing"))
+                .contains("cluster.key.missing");
         assertThat(force(1, "--yes", "--id", "2")).contains("belongs to node 1");
         awaitReady(start(1, 3));
+    }
+
+    @Test
+    void reportedLeaderIsRefusedWithoutAMajority() throws Exception {
+        startAll(3);
+        stopAll();
+        run(0, "", "node", "force-alone", "--data", data(2).toString(), "--yes");
+        // No stall may end this leadership.
+        running.put(
+                2,
+                node(2, 3)
+                        .safety(Safety.TOKENS)
+                        .timeout(Duration.ofMinutes(5))
+                        .build()
+                        .start());
+        awaitReady(running.get(2));
+
+        String refusal = "reports that node 2 leads";
+        assertThat(force(1, "--yes", "--key", key)).contains(refusal);
+        assertThat(force(1, "--yes", "--key", key, "--gone", "2,3")).contains(refusal);
+        assertThat(force(1, "--yes", "--key", key, "--peers", LoopbackPorts.peers(3)))
+                .contains(refusal);
+    }
+
+    @Test
+    void runningMajorityIsRefusedWithoutALeader() throws Exception {
+        startAll(3);
+        stopAll();
+        for (int id : List.of(2, 3)) {
+            running.put(
+                    id,
+                    node(id, 3)
+                            .eligibleWhen(() -> Eligibility.mustNotLead("test"))
+                            .build()
+                            .start());
+        }
+        assertThat(force(1, "--yes", "--key", key, "--gone", "2,3"))
+                .contains("a majority of the voters runs (nodes 2 and 3)");
+
+        running.remove(3).close();
+        force(0, "--yes", "--key", key);
+    }
+
+    @Test
+    void wipedVoterIsRefusedAfterAChangeOfMembers() throws Exception {
+        startAll(1);
+        awaitReady(start(2, 2));
+        running.remove(1).close();
+        Files.move(data(1), directory.resolve("lost"));
+        Election wiped = start(1, 2);
+        await(() -> wiped.whyMute().orElse("").contains("wiped"), wiped::explain);
+        stopAll();
+
+        assertThat(force(1, "--yes")).contains("is new or was wiped");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"witness, is a witness", "observer, is not among its stored voters"})
+    void nodeThatCannotLeadMustBeNamedAsAVoter(String role, String refusal) throws Exception {
+        String asVoter = places.get(0);
+        places = List.of(asVoter + "/" + role, places.get(1));
+        startAll(2);
+        stopAll();
+
+        assertThat(force(1, "--yes")).contains(refusal);
+        force(0, "--yes", "--peers", asVoter);
+    }
+
+    /** Listens at a node's address, and accepts no connection by itself. */
+    private ServerSocket listenInPlaceOf(int id) throws IOException {
+        return new ServerSocket(
+                Integer.parseInt(places.get(id - 1).split(":")[1]), 50, InetAddress.getLoopbackAddress());
+    }
+
+    private static void acceptAndClose(ServerSocket proxy) {
+        try {
+            while (true) {
+                proxy.accept().close();
+            }
+        } catch (IOException e) {
+            // The test has closed the proxy.
+        }
+    }
+
+    @Test
+    void votersBehindAProxyCanBeNamedAsGone() throws Exception {
+        startAll(3);
+        stopAll();
+        Keytool made = Keytool.certificate(directory, "one", "uri:regente://orders/1");
+        try (ServerSocket own = listenInPlaceOf(1);
+                ServerSocket third = listenInPlaceOf(3)) {
+            List.of(own, third).forEach(proxy -> new Thread(() -> acceptAndClose(proxy)).start());
+            assertThat(force(1, "--yes", "--key", key)).contains("add --gone 1,3");
+            assertThat(force(1, "--yes", "--gone", "2,3")).contains("add --gone 1,3");
+            assertThat(force(
+                            1,
+                            "--yes",
+                            "--tls-cert=" + made.store(),
+                            "--tls-password=" + made.password(),
+                            "--tls-ca=" + made.certificate()))
+                    .contains("add --gone 1,3");
+            force(0, "--yes", "--key", key, "--gone", "1,3");
+        }
+    }
+
+    @Test
+    void timeoutAppliesToAVoterThatHangs() throws Exception {
+        startAll(2);
+        stopAll();
+        try (ServerSocket hanging = listenInPlaceOf(2)) {
+            assertThat(run(1, "", "node", "force-alone", "--data", data(1).toString(), "--timeout", "600ms"))
+                    .contains(":" + hanging.getLocalPort(), "more than 2400 ms", "raise --timeout");
+        }
     }
 
     /** The command writes two files. Here it is killed between them. */
@@ -179,18 +309,29 @@ class ForceAloneIT {
     }
 
     @Test
-    void eachNamedElectionJumpsEvenIfTheNodeNeverOpenedIt() throws Exception {
+    void printedStepsWorkForNamedElectionsAndEachOneJumps() throws Exception {
         try (ElectionNode first = node(1, 2).buildNode().start();
                 ElectionNode second = node(2, 2).buildNode().start()) {
             second.election("known").open();
             awaitReady(first.election("known").open());
         }
-        force(0, "--yes");
+        assertThat(force(0, "--yes"))
+                .contains("only itself as its peers: " + places.get(0))
+                .doesNotContain("--join");
         try (ElectionNode alone = node(1, 1).buildNode().start()) {
             for (String name : List.of("known", "never-opened")) {
                 Election election = alone.election(name).open();
                 awaitReady(election);
                 assertThat(election.leadership().term()).as(name).isGreaterThan(1_000_000);
+            }
+        }
+        Files.move(data(2), directory.resolve("dropped"));
+        try (ElectionNode first = node(1, 2).buildNode().start();
+                ElectionNode second = node(2, 2).buildNode().start()) {
+            for (Election each : List.of(
+                    first.election("known").open(), second.election("known").open())) {
+                awaitReady(each);
+                assertThat(each.leadership().term()).isGreaterThan(1_000_000);
             }
         }
     }

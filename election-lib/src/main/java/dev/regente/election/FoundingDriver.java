@@ -2,22 +2,20 @@ package dev.regente.election;
 
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.founding.Decision;
+import dev.regente.election.founding.DecisionApplier;
 import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.founding.FoundingKernel;
 import dev.regente.election.founding.FoundingSettings;
 import dev.regente.election.founding.NodeReport;
 import dev.regente.election.founding.Plan;
-import dev.regente.election.founding.Voters;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
-import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.members.AutomaticMemberChanges;
 import dev.regente.election.members.EarlierReports;
 import dev.regente.election.members.MemberRequest;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.runtime.FoundingHost;
@@ -28,7 +26,6 @@ import dev.regente.election.storage.StorageException;
 import dev.regente.election.storage.Store;
 import dev.regente.election.tcp.Address;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,13 +58,11 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
     /** Whether the node has named elections that have voted, or that a release without stored voters has opened. */
     private final boolean hasEarlierRows;
 
-    private final boolean isCopy;
+    private final DecisionApplier applier;
     /** See {@link FoundingAsk.Progress#term}. */
     private long highestTerm;
 
     private volatile @Nullable Decision decision;
-    /** The members with which the elections run, until a leader changes them. */
-    private List<Member> members;
 
     private final Map<String, String> lastLogged = new TreeMap<>();
 
@@ -84,13 +79,12 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
                 .forEach(votes -> onTerm(TermRecord.fromValue(votes).promisedTerm())));
         this.hasEarlierRows = highestTerm > 0 || (!rows.isEmpty() && !storage.hasStore(FoundingKernel.STORE));
         Store store = storage.openJournal(FoundingKernel.STORE, record -> false);
-        this.isCopy = store.copyId() != 0;
         this.loop = loop;
         this.adviceTimer = loop.timers().createTimer(this::logAdvice);
-        this.members = config.members();
         Map<String, Store> stores = Map.of(FoundingKernel.STORE, store);
         this.host = loop.enableFounding(
                 new KernelSetup<>("founding", new FoundingKernel(settings), null, stores, this, null, null), this);
+        this.applier = new DecisionApplier(settings, store.copyId() != 0, host);
     }
 
     /** Returns the settings for a node with these attached kernels and these settings of its builder. */
@@ -168,16 +162,7 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
 
     @Override
     public FoundingAsk.Progress readProgress() {
-        boolean hasVoted = false;
-        for (MajorityDriver each : elections) {
-            FoundingAsk.Progress progress = each.readProgress(highestTerm);
-            // Only a node's single election can have changed members.
-            if (progress.leader() != null || !progress.changed().isUnknown()) {
-                return progress;
-            }
-            hasVoted |= progress.hasVoted();
-        }
-        return new FoundingAsk.Progress(null, hasVoted, Voters.UNKNOWN, highestTerm);
+        return FoundingAsk.Progress.ofAll(elections, each -> each.readProgress(highestTerm), highestTerm);
     }
 
     @Override
@@ -196,24 +181,7 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
     public void onNotice(Notice notice, long nanos) {
         Decision next = (Decision) notice;
         decision = next;
-        Plan plan = next.plan();
-        host.setLineage(
-                next.greetedLineage(),
-                plan.hold() != Plan.Hold.NONE
-                        || plan.basis() != Plan.Basis.OWN
-                        || next.edit().awaitsVote());
-        List<Member> planned = listMembers(plan.voters());
-        if (!next.hasChangedMembers() && !planned.equals(members)) {
-            members = planned;
-            host.changeVoters(
-                    new Configuration(0, 0, planned).toRoster(config.self()),
-                    ElectionConfig.formatNodeNumbers(plan.voters().order()),
-                    settings.mayConnectWith(plan.voters()) ? collectPeers(planned, next.isMovedCopy()) : Map.of());
-        }
-        if (plan.isStoppedForGood()) {
-            // Otherwise a new node could adopt this node's outdated members.
-            host.leaveCluster();
-        }
+        applier.apply(next);
         List.copyOf(elections).forEach(this::applyTo);
         Map<NodeId, String> voters = new TreeMap<>();
         next.edit().voters().members().forEach(each -> voters.put(each.id(), each.address()));
@@ -225,53 +193,32 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
     private void applyTo(MajorityDriver election) {
         Decision last = decision;
         if (last != null) {
-            boolean mayFound =
-                    last.plan().hold() == Plan.Hold.NONE && last.plan().basis() != Plan.Basis.SEEN;
             election.raiseTermFloor(last.termFloor());
-            election.participate(members, messages.describeHold(last, wasRemoved()), mayFound);
+            election.participate(applier.members(), messages.describeHold(last, wasRemoved()), last.mayFound());
         }
-    }
-
-    /** Returns these voters, followed by this node and the settings' observers as far as they are not among them. */
-    private List<Member> listMembers(Voters voters) {
-        if (settings.hasVoters(voters)) {
-            return config.members();
-        }
-        List<Member> all = new ArrayList<>(voters.members());
-        for (Member each : config.members()) {
-            if (!voters.contains(each.id()) && (!each.votes() || each.id().equals(config.self()))) {
-                all.add(new Member(each.id(), Roster.Role.OBSERVER, each.priority(), each.address(), 0));
-            }
-        }
-        return all;
     }
 
     @Override
     public Map<NodeId, Address> selectPeers(List<Member> changed) {
-        return collectPeers(changed, isCopy && settings.isMovedFrom(changed));
+        return Address.parseAll(applier.selectPeers(changed));
     }
 
-    private Map<NodeId, Address> collectPeers(List<Member> all, boolean isMovedCopy) {
-        Map<NodeId, Address> peers = new TreeMap<>();
-        for (Member each : all) {
-            String address = isMovedCopy ? settings.listAddresses().get(each.id()) : each.address();
-            if (address != null) {
-                peers.put(each.id(), Address.parse(address));
-            }
-        }
-        peers.remove(config.self());
-        return peers;
+    @Override
+    public void onMembersChanged(List<Member> changed) {
+        logIfNew(
+                "observer",
+                messages.describeMissingObserver(changed),
+                line -> LOG.warn("Node {} {}.", config.self().number(), line));
     }
 
     private MemberRequest.@Nullable Change chooseChange(Decision next) {
         if (!next.edit().toRemove().isEmpty()) {
             return new MemberRequest.Remove(next.edit().toRemove().iterator().next(), false);
         }
-        boolean unlessRemoved = next.edit().join() == Decision.Join.UNLESS_REMOVED;
-        // The leader checks this too, unless it runs release 0.6.
-        if (next.edit().join() == Decision.Join.NO || (unlessRemoved && wasRemoved())) {
+        if (!next.asksToJoin(wasRemoved())) {
             return null;
         }
+        boolean unlessRemoved = next.edit().join() == Decision.Join.UNLESS_REMOVED;
         Member self = config.toMemberWithAddress(config.roster().member(config.self()));
         return new MemberRequest.Add(self.id(), self.address(), self.role(), false, unlessRemoved);
     }

@@ -7,6 +7,7 @@ import dev.regente.election.founding.Voters;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.members.MemberClient;
+import dev.regente.election.members.StoredMembersFormatter;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
         Plan plan = decision.plan();
         String nodes = LogPhrases.formatNodes(List.copyOf(plan.concerned()));
         return switch (plan.hold()) {
-            case NONE -> decision.edit().awaitsVote() ? describeWait(decision, wasRemoved) : "";
+            case NONE -> decision.isHeld() ? describeWait(decision, wasRemoved) : "";
             case LOOKING -> ElectionAsk.Participate.LOOKING;
             case REFUSED ->
                 "it has found a cluster of this name that has stopped, or runs with other settings"
@@ -40,7 +41,10 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
             case AWAITS_VOTERS ->
                 "its settings name other voters than those with which it has run (" + formatIds(plan.voters())
                         + "). The new voters apply once these run with the same peers: " + nodes
-                        + ". To withdraw the edit, start all nodes with the previous peers";
+                        + (plan.voters().isOnly(config.self())
+                                ? ". To go on alone, start it with the peers "
+                                        + formatPlace(plan.voters().members().get(0))
+                                : ". To withdraw the edit, start all nodes with the previous peers");
             case WITHDRAWS_EDIT ->
                 "it has given up the voters " + formatIds(plan.voters()) + " for an earlier edit of the peers, which "
                         + nodes
@@ -73,9 +77,13 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
         String found = "a cluster of this name runs with the voters " + formatIds(running)
                 + ", so this node waits to be added. ";
         String remedy;
-        if (wasRemoved && decision.edit().join() != Decision.Join.INVITED) {
-            remedy = "A node of its number was removed, so it does not return by itself. Give it a new number, or run "
-                    + formatAddCommand(config.self(), running);
+        if (wasRemoved) {
+            // This disk has never had a vote, so the cluster may know another one under its number.
+            remedy = (decision.edit().join() == Decision.Join.INVITED
+                            ? "It is asking the leader to add it, which may refuse because a node of its number was removed"
+                            : "A node of its number was removed, so it does not return by itself")
+                    + ". Give it a new number or, if the earlier disk is gone for good, run "
+                    + formatCommand(formatAddition(config.self()) + " --force", running);
         } else if (decision.edit().join() != Decision.Join.NO) {
             remedy = "It is asking the leader to add it";
         } else if (settings.changes() == FoundingSettings.Changes.BY_LEADER) {
@@ -209,6 +217,16 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
                 + formatRemovals(leaving, running);
     }
 
+    /** Says how to add this node, if its settings make it an observer and these members lack it; otherwise an empty text. */
+    String describeMissingObserver(List<Member> members) {
+        NodeId self = config.self();
+        return config.roster().votes(self)
+                        || members.stream().anyMatch(each -> each.id().equals(self))
+                ? ""
+                : "is not a member of the cluster, so it learns of no leader. To add it as an observer, run "
+                        + formatAddCommand(self, new Voters(members)) + "; without /observer it becomes a voter";
+    }
+
     /** Says which voters were missing when this node founded its cluster; an empty text if none was. */
     String describeFounding(Decision decision) {
         return decision.foundedWithout().isEmpty()
@@ -247,8 +265,13 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
     }
 
     private String formatAddCommand(NodeId added, Voters running) {
-        return formatCommand(
-                "add " + quote(added.number() + "=" + config.addresses().get(added)), running);
+        return formatCommand(formatAddition(added), running);
+    }
+
+    private String formatAddition(NodeId id) {
+        Member added = new Member(
+                id, config.roster().member(id).role(), 0, config.addresses().get(id), 0);
+        return "add " + quote(StoredMembersFormatter.formatAsPeers(List.of(added)));
     }
 
     private String formatCommand(String action, Voters running) {

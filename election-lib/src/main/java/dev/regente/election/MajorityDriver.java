@@ -17,7 +17,6 @@ import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionNotice;
-import dev.regente.election.protocol.History;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.Mesh;
@@ -46,6 +45,9 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
 
         /** Called after each event of an election, with the highest term in which that has voted. */
         void onTerm(long term);
+
+        /** Called with the members that a leader has set. */
+        void onMembersChanged(List<Member> members);
 
         /** Returns the addresses at which this node may dial these changed members. */
         Map<NodeId, Address> selectPeers(List<Member> members);
@@ -132,14 +134,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     }
 
     boolean wasRemoved() {
-        if (changed == null || changed.member(config.self()).isPresent()) {
-            return false;
-        }
-        // A full history may have dropped this node, but its own disk still knows that it had a vote.
-        List<NodeId> removed = changed.history().removed();
-        TermRecord.Disk disk = kernel.termRecord().disk();
-        return removed.contains(config.self())
-                || (removed.size() == History.MOST_REMOVED && (disk.admitted() || disk.returned()));
+        return kernel.termRecord().wasRemoved();
     }
 
     void raiseTermFloor(long term) {
@@ -362,6 +357,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
                                 .orElse(peers),
                         isMember);
         changed = configuration;
+        founding.ifPresent(it -> it.onMembersChanged(configuration.members()));
         attachments.forEach(attachment -> attachment.notifyMembersChanged(roster, change.isFirstDisk()));
     }
 

@@ -112,11 +112,16 @@ public final class Members {
      * Adds a node with a new number. The node is an observer until it is connected, and then becomes a voter. Blocks
      * until a majority has stored the change.
      *
+     * @param address such as {@code 10.0.0.4:7101}. With {@code /observer} or {@code /witness} after it, as in {@link
+     *     ElectionBuilder#peers(String)}, the node gets that role
      * @param progress receives a description of each step that the change is waiting for
      */
     public void add(int id, String address, Consumer<String> progress) throws RefusedException, InterruptedException {
-        throwIfRefused(
-                client.change(new MemberRequest.Add(NodeId.of(id), address, Roster.Role.VOTER, force), progress));
+        // A URL stays whole, because its refusal explains the mistake.
+        String[] parts = address.split("/", address.contains("://") ? 1 : 2);
+        Roster.Role role =
+                parts.length == 1 ? Roster.Role.VOTER : Role.parse(parts[1]).toRosterRole();
+        throwIfRefused(client.change(new MemberRequest.Add(NodeId.of(id), parts[0], role, force), progress));
     }
 
     /**

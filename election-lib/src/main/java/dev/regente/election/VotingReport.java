@@ -79,7 +79,8 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
                 new VotingState(
                         Kind.UNKNOWN_DISK,
                         "its data directory was wiped or replaced (the old one is known to " + nodes
-                                + "). Restore the old directory, or run " + replace + " on this node");
+                                + "). Restore the old directory, or run " + replace + " on this node"
+                                + (hasNamedElections ? "" : ", or remove this node and add it with a new number"));
             case NEW ->
                 new VotingState(
                         Kind.NEW_DISK,

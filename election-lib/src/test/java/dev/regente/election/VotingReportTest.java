@@ -44,8 +44,9 @@ class VotingReportTest {
                         "its data directory is new, and it is waiting to hear from nodes 2 and 3. This is normal on a"
                                 + " first start");
         assertThat(describe(Cause.UNKNOWN, TWO, false).description())
-                .isEqualTo("its data directory was wiped or replaced (the old one is known to node 2). Restore the old"
-                        + " directory, or run 'regente node replace' on this node");
+                .isEqualTo(
+                        "its data directory was wiped or replaced (the old one is known to node 2). Restore the old"
+                                + " directory, or run 'regente node replace' on this node, or remove this node and add it with a new number");
     }
 
     @Test

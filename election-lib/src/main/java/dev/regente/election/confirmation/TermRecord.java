@@ -3,6 +3,7 @@ package dev.regente.election.confirmation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.History;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -148,6 +149,17 @@ public record TermRecord(
             configuration.members().forEach(each -> removed.remove(each.id()));
         }
         return removed;
+    }
+
+    /** Returns whether a node of this number was a member, and is none now. */
+    public boolean wasRemoved() {
+        if (configuration == null || configuration.member(disk.self).isPresent()) {
+            return false;
+        }
+        // A full history may have dropped this node, but its own disk still knows that it had a vote.
+        List<NodeId> removed = configuration.history().removed();
+        return removed.contains(disk.self)
+                || (removed.size() == History.MOST_REMOVED && (disk.admitted || disk.returned));
     }
 
     TermRecord withNextBoot(long barrierNanos) {

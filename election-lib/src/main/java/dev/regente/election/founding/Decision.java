@@ -62,6 +62,21 @@ public record Decision(
         return isAlone && !plan.lineage().isForced() ? Lineage.UNKNOWN : plan.lineage();
     }
 
+    /** Returns whether the elections may neither vote nor lead. */
+    public boolean isHeld() {
+        return plan.hold() != Plan.Hold.NONE || edit.awaitsVote();
+    }
+
+    /** Returns whether a majority of new nodes may give this node its vote. */
+    public boolean mayFound() {
+        return plan.hold() == Plan.Hold.NONE && plan.basis() != Plan.Basis.SEEN;
+    }
+
+    /** Returns whether this node asks the leader to add it. A leader of release 0.6 would not refuse a removed node. */
+    public boolean asksToJoin(boolean wasRemoved) {
+        return edit.join() == Join.INVITED || (edit.join() == Join.UNLESS_REMOVED && !wasRemoved);
+    }
+
     Decision with(Plan other) {
         return new Decision(other, hasChangedMembers, termFloor, isMovedCopy, edit, foundedWithout, foreign);
     }

@@ -49,7 +49,7 @@ public record Voters(List<Member> members) {
         return members.stream().anyMatch(each -> each.id().equals(id));
     }
 
-    boolean isOnly(NodeId id) {
+    public boolean isOnly(NodeId id) {
         return members.size() == 1 && contains(id);
     }
 

@@ -217,7 +217,9 @@ public final class MemberService {
             members.add(new Member(id, Roster.Role.OBSERVER, 0, add.address(), 0));
             return refuseIfAddressInUse(add.address())
                     .or(() -> refuseIfDiskDiffers(add))
-                    .orElseGet(() -> requestChange(members, id + " joins as an observer first"));
+                    .orElseGet(() -> requestChange(
+                            members,
+                            id + " joins as an observer" + (add.role() == Roster.Role.OBSERVER ? "" : " first")));
         }
         if (!present.address().equals(add.address())) {
             return new Refused(id + " is a member at " + present.address()
@@ -227,7 +229,8 @@ public final class MemberService {
             return new Done();
         }
         if (present.votes()) {
-            return new Refused(id + " is a " + MemberCodec.formatRole(present.role()) + " already");
+            return new Refused(id + " is a " + MemberCodec.formatRole(present.role())
+                    + " already: to change its role, remove it first");
         }
         String link = loop.describeLinks().getOrDefault(id, "not connected");
         if (!link.equals(Mesh.CONNECTED)) {
@@ -253,7 +256,7 @@ public final class MemberService {
     }
 
     private Optional<MemberAnswer> refuseIfDiskDiffers(Add add) {
-        if (add.force() || !hasDifferentDisk(add.id())) {
+        if (add.force() || add.role() == Roster.Role.OBSERVER || !hasDifferentDisk(add.id())) {
             return Optional.empty();
         }
         return Optional.of(new Refused(add.id()
@@ -354,8 +357,9 @@ public final class MemberService {
         }
         host.ask(new ElectionAsk.ChangeMembers(members));
         if (refused.equals("too-large")) {
-            return new Refused("a list of " + members.size() + " members with these addresses is too large for the"
-                    + " record of 4 KiB in which each node stores it: use fewer members or shorter addresses");
+            return new Refused(
+                    "a list of " + members.size() + " members with these addresses is too large for the"
+                            + " record of 4 KiB in which each node stores it: first remove a member, such as an observer, or use shorter addresses");
         }
         return new Wait(refused.isEmpty() ? step : describeRefusal(refused));
     }

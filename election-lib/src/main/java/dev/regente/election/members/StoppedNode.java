@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -71,26 +70,13 @@ public final class StoppedNode implements AutoCloseable {
         return owner.node();
     }
 
-    public boolean hasTakenPart() {
-        return record.isFormerMember() || findVotedTerm() > 0;
+    /** Returns the records as they were when the directory was opened. */
+    public StoredVotes votes() {
+        return new StoredVotes(id(), record, List.copyOf(elections.values()));
     }
 
-    /** Returns the highest term in which any election of this node has voted. */
-    public long findVotedTerm() {
-        return elections.values().stream()
-                .mapToLong(TermRecord::promisedTerm)
-                .max()
-                .orElse(0);
-    }
-
-    /** Returns the members that this node last knew; empty if its release did not store them. */
-    public List<Member> listMembers() {
-        return elections.values().stream()
-                .map(TermRecord::configuration)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .map(changed -> changed.members())
-                .orElse(record.voters().members());
+    public boolean hasNamedElections() {
+        return storage.hasStore(TermRecord.NAMED_ELECTIONS_FILE);
     }
 
     /**
@@ -98,14 +84,10 @@ public final class StoppedNode implements AutoCloseable {
      * then on the dropped ones cannot connect, so an interrupted call does no harm, and can be repeated.
      */
     public long forceAlone(Member self) throws StorageException {
-        long floor = Math.max(findVotedTerm(), record.termFloor()) + TermRecord.Disk.LEAP;
-        List<NodeId> members = listMembers().stream().map(Member::id).toList();
-        List<Long> droppedDisks = elections.values().stream()
-                .flatMap(each -> each.listPeerDisks(id -> members.isEmpty() || members.contains(id)).stream())
-                .distinct()
-                .toList();
+        FoundingRecord forced = votes().forceAlone(self);
+        long floor = forced.termFloor();
         Store store = voters.isPresent() ? voters.get() : openVoters();
-        store.append(List.of(record.forceAlone(self, droppedDisks, floor).toValue()));
+        store.append(List.of(forced.toValue()));
 
         Map<Store, List<Value>> byFile = new LinkedHashMap<>();
         elections.forEach((each, votes) -> byFile.computeIfAbsent(each.fileStore(), any -> new ArrayList<>())

@@ -1,5 +1,6 @@
 package dev.regente.election.runtime;
 
+import dev.regente.election.founding.DecisionApplier;
 import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.founding.FoundingKernel;
 import dev.regente.election.founding.Lineage;
@@ -13,12 +14,13 @@ import dev.regente.election.tcp.AdminRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * Runs a node's {@link FoundingKernel}. Reports travel as admin requests, which a node answers even if it refuses the
  * sender's greeting. Used on the event loop only.
  */
-public final class FoundingHost extends KernelHost<NodeReport> {
+public final class FoundingHost extends KernelHost<NodeReport> implements DecisionApplier.Connections {
     /** A node of an earlier release reads only the first word, and answers with its members. */
     public static final String REQUEST = "members report\n";
 
@@ -69,19 +71,21 @@ public final class FoundingHost extends KernelHost<NodeReport> {
         super.deliverEvent(event);
     }
 
-    /** Makes the node's connections follow a plan; see {@link dev.regente.election.tcp.Mesh#changeVoters}. */
-    public void changeVoters(Roster members, String voters, Map<NodeId, Address> peers) {
+    @Override
+    public void changeVoters(Roster members, Map<NodeId, String> peers) {
         node.watch.changeMembers(members, true);
-        node.mesh.changeVoters(voters, peers);
+        String voters =
+                members.voters().stream().map(id -> String.valueOf(id.number())).collect(Collectors.joining(", "));
+        node.mesh.changeVoters(voters, Address.parseAll(peers));
     }
 
-    /** Sets the lineage that greetings compare, and whether this node expects to be refused over its voters. */
+    @Override
     public void setLineage(Lineage lineage, boolean isUndecided) {
         node.mesh.setUndecided(isUndecided);
         node.mesh.setLineage(lineage.id(), lineage.isForced());
     }
 
-    /** See {@link dev.regente.election.tcp.Mesh#leaveCluster}. */
+    @Override
     public void leaveCluster() {
         node.mesh.leaveCluster();
     }

@@ -74,6 +74,7 @@ final class LeaderLog {
     }
 
     private final NodeId self;
+    private final boolean isListedAsVoter;
     private Roster roster;
     /** Whether this node is not a member of the cluster, because it was removed or has not been added yet. */
     private boolean isOutside;
@@ -147,6 +148,7 @@ final class LeaderLog {
             Consumer<String> info,
             Consumer<String> warn) {
         this.self = self;
+        this.isListedAsVoter = roster.votes(self);
         this.roster = roster;
         this.driftPpm = driftPpm;
         this.view = view;
@@ -167,8 +169,8 @@ final class LeaderLog {
     /** Switches to a new list of members. {@code isMember} says whether this node is one of them. */
     void changeMembers(Roster members, boolean isMember) {
         isOutside = !isMember;
-        // A node that waits to be added has said so already.
-        if (isOutside && view.nonVotingReason() == null) {
+        // A node that waits to be added has said so already, and an observer logs the command that adds it.
+        if (isOutside && isListedAsVoter && view.nonVotingReason() == null) {
             warn.accept(" is not a member of the cluster, whose voters are " + LogPhrases.formatNodes(members.voters())
                     + ". Add it with 'regente node add', or stop it.");
         } else if (!members.voters().equals(roster.voters())) {

@@ -1,5 +1,6 @@
 package dev.regente.election.tcp;
 
+import dev.regente.election.kernel.NodeId;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -7,6 +8,8 @@ import java.net.StandardProtocolFamily;
 import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -101,5 +104,12 @@ public record Address(String host, int port) {
     @Override
     public String toString() {
         return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : String.format(Locale.ROOT, "%s:%d", host, port);
+    }
+
+    /** Reads the address of each node. */
+    public static Map<NodeId, Address> parseAll(Map<NodeId, String> texts) {
+        Map<NodeId, Address> addresses = new TreeMap<>();
+        texts.forEach((id, text) -> addresses.put(id, parse(text)));
+        return addresses;
     }
 }

@@ -86,6 +86,7 @@ final class Link implements EventLoop.ChannelHandler {
     private boolean probing;
     private boolean hasFallenSilent;
     private boolean wasAccepted;
+    private boolean hasResponded;
     private int quietTicks;
     private long answeredProbes;
 
@@ -191,6 +192,7 @@ final class Link implements EventLoop.ChannelHandler {
     /** Closes the connection after an I/O error, and logs a warning if it was a TLS error. */
     void handleIoFailure(IOException e) {
         if (e instanceof SSLException broken) {
+            markResponded();
             String reason = TlsFailureMessages.describe(broken);
             mesh.warnings.warn(peer, "closing the connection with " + describePeer() + ": " + reason);
             mesh.closeLink(this, reason);
@@ -351,6 +353,7 @@ final class Link implements EventLoop.ChannelHandler {
     }
 
     private void handleControlFrame(byte[] payload) throws MalformedMessage {
+        hasResponded = true;
         ByteReader reader = new ByteReader(payload);
         switch (reader.readByte()) {
             case ControlFrames.KEY_OPEN, ControlFrames.KEY_ACCEPT, ControlFrames.KEY_PROOF ->
@@ -539,6 +542,15 @@ final class Link implements EventLoop.ChannelHandler {
     /** Returns whether the other side has accepted this dialled connection, also after it has closed. */
     boolean wasAccepted() {
         return wasAccepted;
+    }
+
+    void markResponded() {
+        hasResponded = true;
+    }
+
+    /** See {@link Mesh.Unanswered#hasResponded}. */
+    boolean hasResponded() {
+        return hasResponded;
     }
 
     private void onTimeout() {

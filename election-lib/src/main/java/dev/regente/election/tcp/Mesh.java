@@ -90,8 +90,9 @@ public final class Mesh {
      *
      * @param wasAccepted whether the other side has accepted the connection
      * @param hangs whether it has then stayed silent
+     * @param hasResponded whether it has sent a frame of this protocol, such as a refusal, or has taken part in a TLS handshake
      */
-    public record Unanswered(String reason, boolean wasAccepted, boolean hangs) {}
+    public record Unanswered(String reason, boolean wasAccepted, boolean hangs, boolean hasResponded) {}
 
     /** Receives the messages of one channel. Called on the event loop. */
     public interface Receiver {

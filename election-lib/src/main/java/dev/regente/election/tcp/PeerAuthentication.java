@@ -168,6 +168,7 @@ final class PeerAuthentication {
             case WRITES -> link.setInterest(SelectionKey.OP_WRITE);
             case DONE -> {
                 tlsFinished = true;
+                link.markResponded();
                 link.setInterest(SelectionKey.OP_READ);
                 checkCertificate();
             }

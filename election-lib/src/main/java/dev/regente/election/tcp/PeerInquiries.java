@@ -56,7 +56,9 @@ final class PeerInquiries {
         void fail(String reason) {
             boolean hangs = peer.attempt != null && peer.attempt.hasFallenSilent();
             boolean wasAccepted = peer.attempt != null && peer.attempt.wasAccepted();
-            finish(request -> request.onFailure().accept(new Mesh.Unanswered(reason, wasAccepted, hangs)));
+            boolean hasResponded = peer.attempt != null && peer.attempt.hasResponded();
+            finish(request ->
+                    request.onFailure().accept(new Mesh.Unanswered(reason, wasAccepted, hangs, hasResponded)));
         }
 
         private void finish(Consumer<Request> outcome) {

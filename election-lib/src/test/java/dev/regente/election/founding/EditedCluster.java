@@ -5,6 +5,7 @@ import dev.regente.election.founding.FoundingSettings.Changes;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.members.StoredVotes;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import java.util.ArrayList;
@@ -60,6 +61,15 @@ final class EditedCluster {
             this.identity = identity;
             this.declared = declared;
         }
+
+        StoredVotes readVotes(NodeId id) {
+            Map<String, Value> elections = new TreeMap<>(stores);
+            Value voters = elections.remove(FoundingKernel.STORE);
+            return new StoredVotes(
+                    id,
+                    voters == null ? FoundingRecord.NEW : FoundingRecord.fromValue(voters),
+                    elections.values().stream().map(TermRecord::fromValue).toList());
+        }
     }
 
     final Kind kind;
@@ -112,6 +122,9 @@ final class EditedCluster {
         EditedNode node = new EditedNode(this, machine, peers, joins);
         running.put(machine, node);
         node.start();
+        if (kind == Kind.NAMED_ELECTIONS) {
+            after(random.nextBoolean() ? 0 : random.nextLong(3 * SECOND), node::openSecondElection);
+        }
     }
 
     void stop(int machine) {
@@ -132,13 +145,12 @@ final class EditedCluster {
         note("force " + machine);
         reached.add("force");
         Disk disk = disks.get(machine);
-        TermRecord votes = TermRecord.fromValue(disk.stores.get(TermRecord.STORE));
-        FoundingRecord voters = FoundingRecord.fromValue(disk.stores.get(FoundingKernel.STORE));
-        long floor = Math.max(votes.promisedTerm(), voters.termFloor()) + TermRecord.Disk.LEAP;
-        FoundingRecord forced =
-                voters.forceAlone(member(machine, Roster.Role.VOTER), votes.listPeerDisks(any -> true), floor);
-        disk.stores.put(FoundingKernel.STORE, forced.toValue());
-        disk.stores.put(TermRecord.STORE, votes.forceAlone(floor, 0).toValue());
+        StoredVotes votes = disk.readVotes(toId(machine));
+        check(votes.hasTakenPart(), "the command accepts this node");
+        FoundingRecord forced = votes.forceAlone(member(machine, Roster.Role.VOTER));
+        disk.stores.replaceAll((file, stored) -> file.equals(FoundingKernel.STORE)
+                ? forced.toValue()
+                : TermRecord.fromValue(stored).forceAlone(forced.termFloor(), 0).toValue());
         invariants.onForced(disk, forced.lineage());
     }
 

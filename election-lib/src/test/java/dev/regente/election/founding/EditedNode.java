@@ -7,7 +7,6 @@ import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.founding.EditedCluster.Disk;
-import dev.regente.election.founding.Plan.Hold;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
@@ -26,6 +25,7 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.election.ring.RingNominator;
+import dev.regente.election.tcp.SimulatedConnections;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,12 +35,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** One process of an {@link EditedCluster}: a founding kernel and an election kernel, connected as in the library. */
+/** One process of an {@link EditedCluster}: a founding kernel and its elections, connected as in the library. */
 final class EditedNode {
     final int machine;
     final NodeId id;
     final FoundingSettings settings;
+    /** The only election, or the named one that is always open. */
     final ElectionKernel election;
+
     final FoundingKernel founding;
     final Disk disk;
     final Map<NodeId, EditedNode> links = new TreeMap<>();
@@ -49,7 +51,10 @@ final class EditedNode {
     long memberSince = Long.MAX_VALUE;
 
     private final EditedCluster cluster;
-    private final Part<ElectionMessage> electionPart;
+    private final List<ElectionPart> elections = new ArrayList<>();
+    private final ElectionSettings electionSettings;
+    private final SimulatedConnections connections;
+    private final DecisionApplier applier;
     private final Part<NodeReport> foundingPart;
     private final ArrayDeque<Runnable> events = new ArrayDeque<>();
     /** The events that have arrived during a pause. */
@@ -57,10 +62,8 @@ final class EditedNode {
     /** For each peer that is being asked: the report on its way, and the latest one that waits for its turn. */
     private final Map<NodeId, List<NodeReport>> inquiries = new TreeMap<>();
 
-    private List<Member> members;
-    private Lineage lineage = Lineage.UNKNOWN;
     private Ask progress;
-    private long firstTerm;
+    private long highestTerm;
     private long lastWriteEnd;
     private long pauseEnd;
     private boolean isHandlingEvents;
@@ -70,14 +73,14 @@ final class EditedNode {
         this.machine = machine;
         id = EditedCluster.toId(machine);
         disk = cluster.disks.get(machine);
-        members = peers.stream()
+        List<Member> members = peers.stream()
                 .map(each -> EditedCluster.member(each, Roster.Role.VOTER))
                 .toList();
-        ElectionSettings usual = ElectionSettings.of(id, roster(), SafetyLevel.LEASED);
-        election = new ElectionKernel(
-                new ElectionSettings(
-                        id, roster(), usual.safety(), usual.times(), usual.preemption(), false, disk.identity < 0),
-                cluster.isRing ? RingNominator::new : BullyNominator::new);
+        Roster roster = new Configuration(0, 0, members).toRoster(id);
+        ElectionSettings usual = ElectionSettings.of(id, roster, SafetyLevel.LEASED);
+        electionSettings = new ElectionSettings(
+                id, roster, usual.safety(), usual.times(), usual.preemption(), false, disk.identity < 0);
+        election = addElection().kernel;
         settings = new FoundingSettings(
                 id,
                 members,
@@ -90,18 +93,15 @@ final class EditedNode {
                 2 * SECOND,
                 usual.barrierNanos());
         founding = new FoundingKernel(settings);
-        electionPart = new Part<>(election) {
+        connections = new SimulatedConnections(
+                settings, () -> List.copyOf(links.values()).forEach(this::disconnect));
+        applier = new DecisionApplier(settings, false, connections);
+        foundingPart = new Part<>(founding, FoundingKernel.STORE) {
             @Override
-            public void send(NodeId to, ElectionMessage message) {
-                EditedNode peer = links.get(to);
-                cluster.after(MILLI, () -> {
-                    if (peer != null && links.get(to) == peer) {
-                        peer.electionPart.deliver(new Event.Received<>(id, message));
-                    }
-                });
+            public void publish(Notice notice) {
+                onDecision((Decision) notice);
             }
-        };
-        foundingPart = new Part<>(founding) {
+
             @Override
             public void send(NodeId to, NodeReport report) {
                 if (inquiries
@@ -115,6 +115,37 @@ final class EditedNode {
         };
     }
 
+    private ElectionPart addElection() {
+        ElectionPart added = new ElectionPart(
+                new ElectionKernel(electionSettings, cluster.isRing ? RingNominator::new : BullyNominator::new),
+                elections.size());
+        elections.add(added);
+        return added;
+    }
+
+    /** Opens the second named election, which an application may do at any time. */
+    void openSecondElection() {
+        enqueue(() -> {
+            ElectionPart second = addElection();
+            second.start(TermRecord.STORE);
+            second.follow(decision);
+            for (EditedNode peer : links.values()) {
+                if (peer.elections.size() > 1) {
+                    second.deliver(new Event.LinkUp<>(peer.id));
+                    peer.elections.get(1).deliver(new Event.LinkUp<>(id));
+                }
+            }
+        });
+    }
+
+    List<ElectionKernel> listElections() {
+        return elections.stream().map(each -> each.kernel).toList();
+    }
+
+    boolean leadsElection(int index) {
+        return index < elections.size() && elections.get(index).kernel.isLeader(cluster.now);
+    }
+
     Plan plan() {
         return decision.plan();
     }
@@ -124,7 +155,7 @@ final class EditedNode {
     }
 
     boolean isReady() {
-        return election.leader() != null && election.findObstacle() == null;
+        return elections.stream().allMatch(each -> each.kernel.leader() != null && each.kernel.findObstacle() == null);
     }
 
     boolean isUnderTest() {
@@ -141,12 +172,12 @@ final class EditedNode {
 
     List<Member> listMembers() {
         return election.configuration() == null
-                ? members
+                ? applier.members()
                 : election.configuration().members();
     }
 
     private Roster roster() {
-        return new Configuration(0, 0, members).toRoster(id);
+        return new Configuration(0, 0, applier.members()).toRoster(id);
     }
 
     private boolean isRunning() {
@@ -156,7 +187,9 @@ final class EditedNode {
     @Override
     public String toString() {
         return founding.report().encode().replace('\n', ' ').replace("/VOTER/0/host", "") + ": "
-                + election.explainState(cluster.now);
+                + elections.stream()
+                        .map(each -> each.kernel.explainState(cluster.now))
+                        .toList();
     }
 
     // --- the event loop
@@ -167,10 +200,12 @@ final class EditedNode {
         } else if (disk.declared == FoundingSettings.Disk.REPLACEMENT) {
             ask(new ElectionAsk.Replace(false));
         }
-        electionPart.start(TermRecord.STORE);
-        firstTerm = election.termRecord().promisedTerm();
-        if (firstTerm > 0) {
-            Set<NodeId> met = new HashSet<>(election.termRecord().disk().peers().listNodes());
+        elections.get(0).start(TermRecord.STORE);
+        highestTerm = disk.readVotes(id).findVotedTerm();
+        if (highestTerm > 0) {
+            Set<NodeId> met = cluster.kind == EditedCluster.Kind.NAMED_ELECTIONS
+                    ? Set.of()
+                    : new HashSet<>(election.termRecord().disk().peers().listNodes());
             foundingPart.deliver(new Event.Asked<>(new FoundingAsk.VotedBefore(met)));
         }
         foundingPart.start(FoundingKernel.STORE);
@@ -186,7 +221,7 @@ final class EditedNode {
     }
 
     void ask(Ask ask) {
-        electionPart.deliver(new Event.Asked<>(ask));
+        elections.forEach(each -> each.deliver(new Event.Asked<>(ask)));
     }
 
     private void enqueue(Runnable event) {
@@ -201,13 +236,9 @@ final class EditedNode {
     }
 
     private void refreshProgress() {
-        long term = election.termRecord().promisedTerm();
-        Configuration current = election.configuration();
-        Ask next = new FoundingAsk.Progress(
-                election.leader(),
-                term > firstTerm,
-                current == null ? Voters.UNKNOWN : new Voters(current.members()),
-                term);
+        elections.forEach(each ->
+                highestTerm = Math.max(highestTerm, each.kernel.termRecord().promisedTerm()));
+        Ask next = FoundingAsk.Progress.ofAll(elections, ElectionPart::readProgress, highestTerm);
         if (!next.equals(progress)) {
             progress = next;
             founding.on(new Event.Asked<>(next), foundingPart);
@@ -250,40 +281,25 @@ final class EditedNode {
     }
 
     void dialPeers() {
-        for (Member each : listMembers()) {
-            EditedNode peer = links.containsKey(each.id()) ? null : cluster.reach(machine, each.address());
-            if (peer != null && !peer.id.equals(id) && !peer.isPaused() && peer.acceptsGreetingOf(this)) {
+        connections.peers().forEach((to, address) -> {
+            EditedNode peer = links.containsKey(to) ? null : cluster.reach(machine, address);
+            if (peer != null
+                    && !peer.isPaused()
+                    && !peer.links.containsKey(id)
+                    && connections.canConnectTo(peer.connections)) {
                 links.put(peer.id, peer);
                 peer.links.put(id, this);
                 onLinkUp(peer);
                 peer.onLinkUp(this);
             }
-        }
-    }
-
-    private boolean acceptsGreetingOf(EditedNode peer) {
-        List<NodeId> own = plan().voters().order();
-        List<NodeId> theirs = peer.plan().voters().order();
-        boolean agree = cluster.isRing ? own.equals(theirs) : Set.copyOf(own).equals(Set.copyOf(theirs));
-        boolean isChanged = election.configuration() != null || peer.election.configuration() != null;
-        return !links.containsKey(peer.id)
-                && (isChanged
-                        || (agree && members.stream().anyMatch(each -> each.id().equals(peer.id))))
-                && !lineage.differsFrom(peer.lineage)
-                && lineage.isForced() == peer.lineage.isForced()
-                && mayConnect()
-                && peer.mayConnect();
-    }
-
-    private boolean mayConnect() {
-        return settings.mayConnectWith(plan().voters()) && !plan().isStoppedForGood();
+        });
     }
 
     private void onLinkUp(EditedNode peer) {
         if (election.configuration() != null) {
             ask(new ElectionAsk.TellMembers(peer.id));
         }
-        electionPart.deliver(new Event.LinkUp<>(peer.id));
+        elections.stream().limit(peer.elections.size()).forEach(each -> each.deliver(new Event.LinkUp<>(peer.id)));
         cluster.after(0, () -> foundingPart.deliver(new Event.LinkUp<>(peer.id)));
     }
 
@@ -295,7 +311,7 @@ final class EditedNode {
     }
 
     private void onLinkDown(EditedNode peer) {
-        electionPart.deliver(new Event.LinkDown<>(peer.id));
+        elections.forEach(each -> each.deliver(new Event.LinkDown<>(peer.id)));
         cluster.after(0, () -> foundingPart.deliver(new Event.LinkDown<>(peer.id)));
     }
 
@@ -303,9 +319,7 @@ final class EditedNode {
 
     void pursueChange() {
         Decision.Edit edit = decision.edit();
-        boolean wasRemoved = election.configuration() != null
-                && election.configuration().history().removed().contains(id);
-        if (edit.join() == Decision.Join.INVITED || (edit.join() == Decision.Join.UNLESS_REMOVED && !wasRemoved)) {
+        if (decision.asksToJoin(election.termRecord().wasRemoved())) {
             cluster.reached.add("join " + edit.join());
             cluster.advanceChange(machine, edit.voters(), machine, true);
         }
@@ -323,45 +337,84 @@ final class EditedNode {
             cluster.note(machine + " plans " + plan.voters().order() + " " + plan.basis() + " " + plan.hold());
         }
         cluster.reached.addAll(List.of(plan.hold().name(), plan.basis().name()));
-        boolean hasOtherVoters = !roster().voters().equals(plan.voters().order()) && !next.hasChangedMembers();
-        boolean hasOtherLineage = lineage.differsFrom(next.greetedLineage())
-                || (next.greetedLineage().isForced() && lineage.isUnknown());
-        if (hasOtherVoters || hasOtherLineage || plan.isStoppedForGood()) {
-            List.copyOf(links.values()).forEach(this::disconnect);
-        }
-        lineage = next.greetedLineage();
-        if (hasOtherVoters) {
-            members = new ArrayList<>(plan.voters().members());
-            if (!plan.voters().contains(id)) {
-                members.add(EditedCluster.member(machine, Roster.Role.OBSERVER));
-            }
+        List<Member> before = applier.members();
+        applier.apply(next);
+        if (!before.equals(applier.members())) {
             long promised = election.termRecord().promisedTerm();
             enqueue(() -> cluster.check(
                     election.termRecord().promisedTerm() == promised, "a node casts no vote under a past plan"));
         }
-        if (next.termFloor() > (previous == null ? 0 : previous.termFloor())) {
-            ask(new ElectionAsk.TermFloor(next.termFloor()));
-        }
-        boolean isFree = plan.hold() == Hold.NONE;
-        ask(new ElectionAsk.Participate(
-                roster().members(),
-                isFree && !next.edit().awaitsVote() ? "" : "held",
-                isFree && plan.basis() != Plan.Basis.SEEN));
+        elections.forEach(each -> each.follow(next));
         cluster.invariants.onDecision(this);
+    }
+
+    private final class ElectionPart extends Part<ElectionMessage> {
+        private final ElectionKernel kernel;
+        private final int index;
+        private final long firstTerm;
+        private long termFloor;
+
+        ElectionPart(ElectionKernel kernel, int index) {
+            super(kernel, TermRecord.STORE + index);
+            this.kernel = kernel;
+            this.index = index;
+            Value stored = disk.stores.get(file);
+            firstTerm = stored == null ? 0 : TermRecord.fromValue(stored).promisedTerm();
+        }
+
+        void follow(Decision next) {
+            if (next.termFloor() > termFloor) {
+                termFloor = next.termFloor();
+                deliver(new Event.Asked<>(new ElectionAsk.TermFloor(termFloor)));
+            }
+            deliver(new Event.Asked<>(
+                    new ElectionAsk.Participate(roster().members(), next.isHeld() ? "held" : "", next.mayFound())));
+        }
+
+        FoundingAsk.Progress readProgress() {
+            Configuration current = kernel.configuration();
+            return new FoundingAsk.Progress(
+                    kernel.leader(),
+                    kernel.termRecord().promisedTerm() > firstTerm,
+                    current == null ? Voters.UNKNOWN : new Voters(current.members()),
+                    highestTerm);
+        }
+
+        @Override
+        public void send(NodeId to, ElectionMessage message) {
+            EditedNode peer = links.get(to);
+            cluster.after(MILLI, () -> {
+                if (peer != null && links.get(to) == peer && index < peer.elections.size()) {
+                    peer.elections.get(index).deliver(new Event.Received<>(id, message));
+                }
+            });
+        }
+
+        @Override
+        public void publish(Notice notice) {
+            if (notice instanceof ElectionNotice.MembersChanged it) {
+                connections.changeMembers(applier.selectPeers(it.configuration().members()));
+            } else if (notice instanceof ElectionNotice.Elected) {
+                cluster.invariants.onElected(EditedNode.this, index);
+            }
+            cluster.after(0, () -> enqueue(EditedNode.this::refreshProgress));
+        }
     }
 
     /** Hosts one kernel of this node. */
     private abstract class Part<M> implements Host<M> {
+        final String file;
         private final Kernel<M> kernel;
         private final Map<String, Object> timers = new HashMap<>();
         private long tickets;
 
-        Part(Kernel<M> kernel) {
+        Part(Kernel<M> kernel, String file) {
+            this.file = file;
             this.kernel = kernel;
         }
 
         void start(String store) {
-            Value last = disk.stores.get(store);
+            Value last = disk.stores.get(file);
             deliver(new Event.Started<>(
                     new Restored(last == null ? Map.of() : Map.of(store, List.of(last))), disk.identity));
         }
@@ -408,7 +461,7 @@ final class EditedNode {
             lastWriteEnd = Math.max(lastWriteEnd, cluster.now + disk.writeNanos);
             cluster.after(lastWriteEnd - cluster.now, () -> {
                 if (isRunning()) {
-                    disk.stores.put(store, record);
+                    disk.stores.put(file, record);
                     deliver(new Event.Durable<>(ticket));
                 }
             });
@@ -418,18 +471,6 @@ final class EditedNode {
         @Override
         public int choose(String label, int n) {
             return cluster.random.nextInt(n);
-        }
-
-        @Override
-        public void publish(Notice notice) {
-            if (notice instanceof Decision it) {
-                onDecision(it);
-            } else if (decision != null) {
-                if (notice instanceof ElectionNotice.Elected) {
-                    cluster.invariants.onElected(EditedNode.this);
-                }
-                cluster.after(0, () -> enqueue(EditedNode.this::refreshProgress));
-            }
         }
 
         @Override

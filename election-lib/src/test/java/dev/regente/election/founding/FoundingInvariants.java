@@ -54,11 +54,13 @@ final class FoundingInvariants {
     /** The disks that have voted or known a leader, with their lineages. */
     private final Map<Disk, Lineage> members = new HashMap<>();
 
-    private final Map<Lineage, Long> lastTokens = new HashMap<>();
+    // Both by the index of the election.
+    private final List<Map<Lineage, Long>> lastTokensByLineage = List.of(new HashMap<>(), new HashMap<>());
+    private final long[] lastTokens = new long[2];
+
     private final Map<Long, Entry> firstEntries = new HashMap<>();
     private final Set<Disk> dropped = new HashSet<>();
     private Lineage forced = Lineage.UNKNOWN;
-    private long lastToken;
     private Entry lastAcknowledged;
 
     FoundingInvariants(EditedCluster cluster) {
@@ -114,7 +116,8 @@ final class FoundingInvariants {
 
     /** Notices the first vote of a new disk, and checks whether it was right to found a cluster with it. */
     private void noteMember(EditedNode node) {
-        boolean isMember = node.election.termRecord().promisedTerm() > 0 || node.election.leader() != null;
+        boolean isMember = node.listElections().stream()
+                .anyMatch(each -> each.termRecord().promisedTerm() > 0 || each.leader() != null);
         if (!isMember) {
             return;
         }
@@ -142,7 +145,7 @@ final class FoundingInvariants {
                 && node.plan().basis() == Plan.Basis.OWN
                 && !node.decision.hasChangedMembers()
                 && node.plan().voters().hasMajorityAmong(fresh)
-                && lastToken > 0;
+                && lastTokens[0] + lastTokens[1] > 0;
     }
 
     private void checkFounding(EditedNode founder) {
@@ -160,9 +163,10 @@ final class FoundingInvariants {
         exempt(Exemption.FOUNDED_APART);
     }
 
-    void onElected(EditedNode leader) {
-        long token = leader.election.token();
-        cluster.note(leader.machine + " leads with token " + token);
+    void onElected(EditedNode leader, int election) {
+        long token = leader.listElections().get(election).token();
+        cluster.note(leader.machine + " leads election " + election + " with token " + token);
+        cluster.reached.add("leader of election " + election);
         if (!leader.isUnderTest()) {
             return;
         }
@@ -171,16 +175,21 @@ final class FoundingInvariants {
         if (!forced.isUnknown() && !lineage.equals(forced) && !lineage.descendsFrom(forced)) {
             exempt(Exemption.DROPPED_VOTERS_LED);
         }
-        check(cluster.leaders().size() <= 1, "there is one leader");
+        check(
+                cluster.nodes().stream()
+                                .filter(each -> each.leadsElection(election))
+                                .count()
+                        <= 1,
+                "there is one leader");
         // Nodes without disks forget their terms.
         if (cluster.kind != Kind.DISKLESS) {
-            check(token > lastToken, "tokens grow");
-            Long before = lastTokens.put(lineage, token);
+            check(token > lastTokens[election], "tokens grow");
+            Long before = lastTokensByLineage.get(election).put(lineage, token);
             cluster.check(
                     before == null || before < token || !cluster.wiped.isEmpty() || lineage.isUnknown(),
                     "the tokens of one lineage always grow");
         }
-        lastToken = token;
+        lastTokens[election] = token;
     }
 
     /**

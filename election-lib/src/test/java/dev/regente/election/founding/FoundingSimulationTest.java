@@ -166,6 +166,25 @@ class FoundingSimulationTest {
         assertThat(cluster.invariants.exemptions).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, false", "1, true", "3, false", "3, true"})
+    void wipedVoterCannotBeForced(int founders, boolean meetsLeader) {
+        EditedCluster cluster = found(Kind.WITH_LOG, THREE.subList(0, founders), 0);
+        roll(cluster, List.of(3, 2, 1), THREE);
+        assertReady(cluster, THREE);
+        cluster.wipe(3);
+        if (!meetsLeader) {
+            cluster.stop(2);
+            cluster.run(2 * SECOND);
+        }
+        roll(cluster, List.of(3), THREE);
+
+        assertThat(THREE)
+                .filteredOn(each ->
+                        cluster.disks.get(each).readVotes(NodeId.of(each)).hasTakenPart())
+                .containsExactly(1, 2);
+    }
+
     // --- sweeps
 
     /** Node 3 backs an edit, crashes at each moment in turn, and returns where it reaches only the old voters. */
@@ -201,6 +220,7 @@ class FoundingSimulationTest {
         }
         System.out.println("runs that reached each state, of " + runs + ": " + reached);
         assertThat(reached.get("all ready")).isGreaterThan(runs * 9 / 10);
+        assertThat(reached).containsEntry("leader of election 1", runs / Kind.values().length);
         assertThat(reached)
                 .containsKeys("partition", "pause", "slow writes", "lost disk", "rollback", "second cluster", "force")
                 .containsKeys("split", "entry", "join INVITED", "join UNLESS_REMOVED", "removal", "alarm")

@@ -4,14 +4,12 @@ import static dev.regente.election.founding.EditedCluster.MILLI;
 import static dev.regente.election.founding.EditedCluster.SECOND;
 
 import dev.regente.election.confirmation.NonVoting;
-import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.founding.EditedCluster.Disk;
 import dev.regente.election.founding.EditedCluster.Kind;
 import dev.regente.election.founding.FoundingInvariants.Exemption;
 import dev.regente.election.founding.FoundingSettings.Changes;
 import dev.regente.election.founding.Plan.Hold;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.ElectionAsk;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -112,8 +110,9 @@ final class RandomOperator {
 
     private boolean canBeForced(int machine) {
         Disk disk = cluster.disks.get(machine);
-        Value votes = disk == null || cluster.kind == Kind.DISKLESS ? null : disk.stores.get(TermRecord.STORE);
-        return votes != null && TermRecord.fromValue(votes).promisedTerm() > 0;
+        return disk != null
+                && cluster.kind != Kind.DISKLESS
+                && disk.readVotes(EditedCluster.toId(machine)).hasTakenPart();
     }
 
     private void injectFault() {
@@ -210,14 +209,14 @@ final class RandomOperator {
 
     private void followAdviceOnDisk(EditedNode node) {
         Hold hold = node.plan().hold();
-        NonVoting obstacle = node.election.findObstacle();
         if (hold == Hold.DROPPED
                 || (hold == Hold.LEFT_BEHIND
                         && (cluster.kind == Kind.FIXED_ATTACHMENT || cluster.reached.contains("force")))) {
             cluster.reached.add("advice: rejoin empty");
             cluster.wipe(node.machine);
-        } else if (obstacle != null
-                && obstacle.cause() == NonVoting.Cause.UNKNOWN
+        } else if (node.listElections().stream()
+                        .map(each -> each.findObstacle())
+                        .anyMatch(obstacle -> obstacle != null && obstacle.cause() == NonVoting.Cause.UNKNOWN)
                 && cluster.wiped.contains(node.machine)) {
             cluster.reached.add("advice: replace");
             cluster.note("replace " + node.machine);

@@ -174,7 +174,7 @@ class DiallingIT extends MeshFixture {
 
         await(() -> !events.isEmpty());
         answer.complete(HERE);
-        assertThat(events).containsExactly(new Mesh.Unanswered("no answer in time", false, false).toString());
+        assertThat(events).containsExactly(new Mesh.Unanswered("no answer in time", false, false, false).toString());
     }
 
     @Test

@@ -405,7 +405,7 @@ class MeshIT extends MeshFixture {
         acceptRequest("list");
         run(() -> mesh.ask(N4, closed, "list", events::add, failure -> events.add(failure.toString())));
         await(() -> !events.isEmpty());
-        assertThat(events).containsExactly(new Mesh.Unanswered("connection refused", false, false).toString());
+        assertThat(events).containsExactly(new Mesh.Unanswered("connection refused", false, false, false).toString());
     }
 
     @Test

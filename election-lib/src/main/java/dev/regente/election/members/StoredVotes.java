@@ -1,0 +1,56 @@
+package dev.regente.election.members;
+
+import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.founding.FoundingRecord;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.Configuration.Member;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The records of a {@link StoppedNode}, and what follows from them. */
+public record StoredVotes(NodeId id, FoundingRecord founding, List<TermRecord> elections) {
+
+    /**
+     * Returns whether the directory has voted, or has observed a cluster. A voter that was wiped learns the members from any
+     * peer, but neither its votes nor the data.
+     */
+    public boolean hasTakenPart() {
+        boolean wasForced = founding.lineage().isForced() && founding.voters().isOnly(id);
+        boolean isObserver = findChangedMembers()
+                .map(changed -> changed.member(id).filter(self -> !self.votes()).isPresent())
+                .orElse(!founding.voters().contains(id));
+        return findVotedTerm() > 0 || (founding.isFormerMember() && (isObserver || wasForced));
+    }
+
+    /** Returns the highest term in which any election of this node has voted. */
+    public long findVotedTerm() {
+        return elections.stream().mapToLong(TermRecord::promisedTerm).max().orElse(0);
+    }
+
+    /** Returns the members that this node last knew; empty if its release did not store them. */
+    public List<Member> listMembers() {
+        return findChangedMembers()
+                .map(Configuration::members)
+                .orElse(founding.voters().members());
+    }
+
+    private Optional<Configuration> findChangedMembers() {
+        return elections.stream()
+                .map(TermRecord::configuration)
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    /** Returns the record that makes this node the only voter. Each election must go on from its term floor. */
+    public FoundingRecord forceAlone(Member self) {
+        long floor = Math.max(findVotedTerm(), founding.termFloor()) + TermRecord.Disk.LEAP;
+        List<NodeId> members = listMembers().stream().map(Member::id).toList();
+        List<Long> droppedDisks = elections.stream()
+                .flatMap(each -> each.listPeerDisks(peer -> members.isEmpty() || members.contains(peer)).stream())
+                .distinct()
+                .toList();
+        return founding.forceAlone(self, droppedDisks, floor);
+    }
+}
