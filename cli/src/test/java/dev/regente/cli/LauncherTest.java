@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -203,6 +204,9 @@ class LauncherTest {
         "labs/ring/src/main/java/Ring.java, false",
         "cli/src/main/java/.DS_Store, false",
         "cli/src/main/java/Main.java, true",
+        "docs/limits.md, false",
+        "docs/labs/ring/lab.yaml, true",
+        "docs/course/python.md, true",
         "addons/picocli/pom.xml, true"
     })
     @DisabledOnOs(OS.WINDOWS)
@@ -364,6 +368,53 @@ class LauncherTest {
         String archive = cache + "/regente/*/full-21.jsa";
         run(dir, environment, "sh", "-c", "until [ -e " + archive + " ]; do sleep 0.1; done");
         assertThat(run(dir, environment, launcher.toString(), "key").out()).contains("-XX:SharedArchiveFile=" + cache);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx1g, true",
+        "-Xshare:off, false",
+        "-XX:SharedArchiveFile=own.jsa, false",
+        "-XX:ArchiveClassesAtExit=own.jsa, false",
+        "-XX:AOTMode=off, false",
+        "-XX:+UseZGC -Xlog:gc:file=gc.log, false",
+        "-XX:VMOptionsFile=options, false"
+    })
+    @DisabledOnOs(OS.WINDOWS)
+    void cacheOfClassesGivesWayToTheUsersOptions(String options, boolean isUsed) throws Exception {
+        Files.createFile(Files.createDirectories(home.resolve(".regente")).resolve("node-25.aot"));
+        Map<String, String> environment = Map.of("JAVA_HOME", fakeJdk("25").toString(), "JAVA_TOOL_OPTIONS", options);
+        assertThat(run(home, environment, "./regente", "node").out().contains("-XX:AOTCache="))
+                .isEqualTo(isUsed);
+    }
+
+    @Test
+    @Tag("slow")
+    @EnabledOnOs(OS.LINUX)
+    void environmentIsCopiedWithTheToolsOfBusyBox() throws Exception {
+        Path tools = Files.createDirectories(dir.resolve("tools"));
+        run(
+                dir,
+                Map.of(),
+                Programs.require("busybox", "apt-get install busybox").toString(),
+                "--install",
+                "-s",
+                tools.toString());
+        Path jdk = fakeJdk("21");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Files.writeString(jdk.resolve("bin/java"), """
+                #!/bin/sh
+                for part in $(seq 99); do eval "echo \\$REGENTE_ENVIRONMENT_$part"; done | base64 -d
+                """);
+        String value = "2.4".repeat(5000);
+        Map<String, String> environment =
+                Map.of("JAVA_HOME", jdk.toString(), "REGENTE_PRINT", "", "PATH", tools.toString(), "version", value);
+
+        String copy = run(home, environment, tools.resolve("sh").toString(), "regente", "run")
+                .out();
+
+        assertThat(Stream.of(copy.split("\0")).filter(each -> each.startsWith("version=")))
+                .containsExactly("version=" + value);
     }
 
     /** A server without memory could look healthy for ever; a search says itself that it needs more. */
