@@ -114,7 +114,7 @@
     <selenium.version>4.38.0</selenium.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <sqlite.version>3.51.3.0</sqlite.version>
+    <sqlite.version>3.53.4.0</sqlite.version>
     <h2.version>2.3.232</h2.version>
   </properties>
 

@@ -11,7 +11,8 @@ permissions:
 jobs:
   # with the linters and all programs: no test may be skipped for lack of one
   complete:
-    runs-on: ubuntu-latest
+    # The sudo of Ubuntu 26.04 ignores --preserve-env.
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
