@@ -26,7 +26,10 @@ final class ProgramCommand {
     static List<String> resolve(List<String> typed) {
         Path file = findExecutable(typed.get(0))
                 .orElseThrow(
-                        () -> new IllegalArgumentException("there is no program " + typed.get(0) + " on this machine"));
+                        () -> new IllegalArgumentException("there is no program " + typed.get(0) + " on this machine"
+                                + (typed.get(0).matches("(?i).*\\.ya?ml")
+                                        ? "; for a scenario, did you mean 'regente sim run'?"
+                                        : "")));
         return WINDOWS
                 ? WindowsCommandLine.format(
                         file.toAbsolutePath().normalize().toString(), typed.subList(1, typed.size()))

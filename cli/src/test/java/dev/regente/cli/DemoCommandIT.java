@@ -3,8 +3,11 @@ package dev.regente.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.kit.ProcessCluster;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -54,5 +57,20 @@ class DemoCommandIT {
 
         assertThat(status).isEqualTo(2);
         assertThat(err.toString()).contains(message).hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"atm", "mail", "clinic"})
+    void errorOfAnExampleNamesTheTypedCommand(String example) {
+        PrintStream standardError = System.err;
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(Main.runCommand(new String[] {example, "demo", "--lang", "xx"}, System.out, System.err))
+                    .isEqualTo(2);
+        } finally {
+            System.setErr(standardError);
+        }
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("not xx; see regente " + example + " demo --help");
     }
 }

@@ -172,6 +172,7 @@ class RunCommandIT {
             delimiter = '|',
             value = {
                 "-- no-such-program | there is no program no-such-program on this machine",
+                "split.yaml | did you mean 'regente sim run'?",
                 "--grace 10s -- sh | --grace 10000ms needs a --lease of 10500ms or more",
                 "--cluster x | PROGRAM",
             })

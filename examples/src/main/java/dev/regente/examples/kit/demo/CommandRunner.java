@@ -17,8 +17,16 @@ public final class CommandRunner {
      * @return the exit status: 0 for success, 1 for a failure, 2 for a wrong command line or configuration
      */
     public static int run(Object command, String... arguments) {
-        return new CommandLine(command)
-                .setParameterExceptionHandler((e, args) -> {
+        return execute(new CommandLine(command), arguments);
+    }
+
+    /** Runs a command on behalf of the one that the user has typed, whose name appears in errors. */
+    static int runAs(String typedName, Object command, String... arguments) {
+        return execute(new CommandLine(command).setCommandName(typedName), arguments);
+    }
+
+    private static int execute(CommandLine command, String... arguments) {
+        return command.setParameterExceptionHandler((e, args) -> {
                     String name = e.getCommandLine().getCommandSpec().qualifiedName();
                     e.getCommandLine().getErr().println(name + ": " + formatOnOneLine(e) + "; see " + name + " --help");
                     return ExitCode.USAGE;

@@ -33,6 +33,6 @@ public final class ScriptedDemoCommand implements Callable<Integer> {
         if (language != null) {
             options.add("--lang=" + language);
         }
-        return CommandRunner.run(server.getClass(), options.toArray(String[]::new));
+        return CommandRunner.runAs(spec.qualifiedName(), server.getClass(), options.toArray(String[]::new));
     }
 }

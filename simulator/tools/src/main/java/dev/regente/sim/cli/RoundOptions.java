@@ -75,8 +75,13 @@ final class RoundOptions {
         if (language != null && !language.matches("(en|pt)([-_][A-Za-z]+)?")) {
             throw new IllegalArgumentException("--lang must be en or pt, not \"" + language + "\"");
         }
-        if ((range != null && !isRequested()) || (!nodes.isEmpty() && svg == null)) {
-            throw new IllegalArgumentException("--rounds requires --steps or --svg, and --nodes requires --svg");
+        if (range != null && !isRequested()) {
+            throw new IllegalArgumentException("--rounds requires --steps or --svg");
+        }
+        if (!nodes.isEmpty() && svg == null) {
+            throw new IllegalArgumentException(
+                    "--nodes chooses the nodes of an --svg figure; for the size of the cluster, write --set nodes="
+                            + (nodes.size() == 1 ? nodes.get(0) : "N"));
         }
         if (laps != null && (!isRequested() || range != null)) {
             throw new IllegalArgumentException(

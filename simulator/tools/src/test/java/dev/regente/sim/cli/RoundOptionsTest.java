@@ -175,6 +175,12 @@ class RoundOptionsTest extends CommandTest {
         assertThat(folder.resolve("a.svg")).doesNotExist();
     }
 
+    @Test
+    void numberOfNodesLeadsToTheRightOption() throws IOException {
+        assertThat(run("--nodes", "7")).isEqualTo(2);
+        assertThat(err.toString()).contains("write --set nodes=7");
+    }
+
     /** {@code -Dregente.renew=true} writes the figures again. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
