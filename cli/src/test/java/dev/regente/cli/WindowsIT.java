@@ -116,6 +116,8 @@ class WindowsIT {
     void workerOfTheReadmeFailsOver() throws Exception {
         String readme = Files.readString(Checkout.ROOT.resolve("README.md"));
         String source = find("(?s)```java\n(.*?)```", readme);
+        // A test cannot press Ctrl-C, so the end of the input stops the program.
+        source = source.replace("Thread.sleep(Long.MAX_VALUE); // stands for the rest", "System.in.readAllBytes(); //");
         List<Integer> ports = FreePorts.find(3);
         for (int i = 0; i < 3; i++) {
             source = source.replace(":710" + (i + 1), ":" + ports.get(i));
