@@ -49,7 +49,7 @@ final class BackupCheck {
 
     /** Returns true if the sender is not confirmed, so that the rest of the replica must not see this message. */
     boolean intercept(NodeId from, ReplicaMessage message) {
-        if (!log.isOnlyBackup() || confirmed.contains(from) || message instanceof ReplicaMessage.Fetch) {
+        if (!log.isOnlyBackup() || confirmed.contains(from)) {
             return false;
         }
         if (message instanceof ReplicaMessage.FetchCompacted answer

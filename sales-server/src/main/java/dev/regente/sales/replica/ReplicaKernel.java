@@ -326,6 +326,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             // This node is a learner that asked where the peer's log ends. The peer answers that question with a
             // Promised message, which in this case is not a promise.
             state.reportProtocolStep("log-ends", "of", from, "position", end.position());
+        } else if (message instanceof ReplicaMessage.Fetch question && log.isOnlyBackup()) {
+            // The answer holds no entry and no promise, so a node that may not vote yet gives it too.
+            voter.onFetch(from, question);
         } else if (backup.intercept(from, message)) {
             reportIgnoredMessage(from, message, ReplicaState.BACKUP_UNCONFIRMED);
         } else if (!learner.canStoreEntries()) {

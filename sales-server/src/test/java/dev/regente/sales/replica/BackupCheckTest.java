@@ -91,6 +91,14 @@ class BackupCheckTest {
     }
 
     @Test
+    void namesItsBackupBeforeItMayVote() {
+        node.ask(new ReplicaRequest.RestoredFromCopy(5));
+        node.makeDurable();
+        node.receive(N2, new ReplicaMessage.Fetch(2, new Position(3, 20), BACKUP));
+        assertThat(node.output()).containsExactly("to n2 " + new ReplicaMessage.FetchCompacted(2, BACKUP));
+    }
+
+    @Test
     void confirmationEndsWithTheConnection() {
         confirm(N2);
         node.on(new Event.LinkDown<>(N2));
