@@ -15,9 +15,9 @@ const TextbookWords = {
     rules: {
       bully: [
         "A node that misses the leader, or comes back, sends ELECTION to all [higher|smaller] nodes, unless it is in an election.",
-        "A node that receives ELECTION answers OK, and holds its own election, unless it has held one that is open or ended within the last timeout.",
+        "A node that receives ELECTION answers OK, and holds its own election unless it is in one.",
         "A node that gets no answer, or has nobody to ask, has won, and sends the [lower|larger] nodes COORDINATOR.",
-        "A node that gets OK waits for COORDINATOR, unless it has just learned the winner. If none comes, it starts again.",
+        "A node that gets OK waits for COORDINATOR. If none comes, it starts again.",
       ],
       coulouris: "The node next in rank to the missing leader assumes that no [higher|smaller] node runs, and wins at once.",
       ring: [
@@ -25,15 +25,19 @@ const TextbookWords = {
         "Each node adds its id to the list, and passes it on.",
         "When the list is back at its starter, its [highest|smallest] id has won.",
         "COORDINATOR goes round once, and tells all.",
-        "A node that does not answer is skipped; if none answers, the sender gets its own message. A fourth unanswered copy, or an endless message, is dropped.",
+        "A node that does not answer is skipped.",
       ],
       "chang-roberts": [
         "A node that misses the leader, or comes back, sends ELECTION with its id to the next node.",
         "A node passes on an id that is [higher|smaller] than its own.",
         "It replaces a [lower|larger] id with its own, or discards it if it already takes part.",
         "A node whose own id comes back has won. ELECTED goes round once, and tells all.",
-        "A node that does not answer is skipped; if none answers, the sender gets its own message. A fourth unanswered copy, or an endless message, is dropped.",
+        "A node that does not answer is skipped.",
       ],
+    },
+    openCases: {
+      bully: "The simulator settles cases that the books leave open: a node whose election ended within the last timeout only answers ELECTION, and one that has just learned the winner does not wait after an OK.",
+      ring: "The simulator settles cases that the books leave open: if no node answers, the sender gets its own message, and a node drops a message if three like it are still unacknowledged. A message that goes round without end is dropped too.",
     },
     node: "Node {0}", downNode: "Node {0}, crashed", allUp: "All nodes are running.", noticing: "Noticed by: {0}.",
     hints: {
@@ -64,9 +68,9 @@ const TextbookWords = {
     rules: {
       bully: [
         "Quem percebe a falta do líder, ou se recupera, envia ELECTION a todos os nós [maiores|menores], se já não estiver em uma eleição.",
-        "Quem recebe ELECTION responde OK e faz a própria eleição, salvo se já fez uma que segue aberta ou terminou há até um timeout.",
+        "Quem recebe ELECTION responde OK e faz a própria eleição, se já não estiver em uma.",
         "Quem não recebe resposta, ou não tem a quem perguntar, vence e envia COORDINATOR aos [menores|maiores].",
-        "Quem recebe OK espera por COORDINATOR, salvo se acabou de saber quem venceu. Se o anúncio não vier, recomeça.",
+        "Quem recebe OK espera por COORDINATOR. Se o anúncio não vier, recomeça.",
       ],
       coulouris: "O nó logo [abaixo|acima] do líder ausente supõe que não há nó [maior|menor] ativo e vence de imediato.",
       ring: [
@@ -74,15 +78,19 @@ const TextbookWords = {
         "Cada nó acrescenta o seu identificador à lista e a repassa.",
         "Quando a lista volta à origem, vence o [maior|menor] identificador.",
         "COORDINATOR dá uma volta para avisar a todos.",
-        "O nó que não responde é pulado; se nenhum responde, a mensagem volta ao remetente. A quarta cópia sem resposta, ou a mensagem sem fim, é descartada.",
+        "O nó que não responde é pulado.",
       ],
       "chang-roberts": [
         "Quem percebe a falta do líder, ou se recupera, envia ELECTION com o seu identificador ao nó seguinte.",
         "Um identificador [maior|menor] que o do nó é repassado.",
         "Um [menor|maior] é trocado pelo do nó, ou descartado se o nó já participa da eleição.",
         "Vence quem recebe de volta o próprio identificador. ELECTED dá uma volta para avisar a todos.",
-        "O nó que não responde é pulado; se nenhum responde, a mensagem volta ao remetente. A quarta cópia sem resposta, ou a mensagem sem fim, é descartada.",
+        "O nó que não responde é pulado.",
       ],
+    },
+    openCases: {
+      bully: "O simulador decide os casos que os livros deixam em aberto: o nó cuja eleição terminou há até um timeout apenas responde a ELECTION, e quem acabou de saber o vencedor não espera depois de um OK.",
+      ring: "O simulador decide os casos que os livros deixam em aberto: se nenhum nó responde, a mensagem volta ao remetente, e um nó descarta a mensagem se três iguais a ela ainda aguardam confirmação. A que circula sem fim também é descartada.",
     },
     node: "Nó {0}", downNode: "Nó {0}, fora do ar", allUp: "Todos os nós estão ativos.", noticing: "Quem percebe a falha: {0}.",
     hints: {

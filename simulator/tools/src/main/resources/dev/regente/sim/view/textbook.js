@@ -167,6 +167,7 @@ class Textbook {
   showRules(inUse) {
     const {words, exercise: {algorithm, smallest}} = this;
     const rules = algorithm === "coulouris" ? [...words.rules.bully, words.rules.coulouris] : words.rules[algorithm];
+    this.element("open-cases").textContent = words.openCases[["bully", "coulouris"].includes(algorithm) ? "bully" : "ring"];
     this.element("rules").replaceChildren(...rules.map((rule, place) => {
       const item = document.createElement("li");
       item.textContent = rule.replace(/\[([^|]*)\|([^\]]*)]/g, smallest ? "$2" : "$1");
