@@ -9,12 +9,9 @@ import java.util.Set;
 /** The short textbook notation of a message: its type and its content, such as {@code ELECTION [5,6,0]}. */
 public record MessageLabel(String type, String content) {
     private static final int MAX_CONTENT = 200;
-    /**
-     * The types of routine messages, such as acknowledgements: those of the library, and the names that students
-     * commonly use in their own protocols.
-     */
+    /** The types of the library's routine messages, other than heartbeats. */
     private static final Set<String> ROUTINE_TYPES =
-            Set.of("ACK", "NACK", "PRECHECK", "PRECHECK-ANSWER", "GREETING", "HOP-ACK", "HEARD", "BATIMENTO");
+            Set.of("ACK", "NACK", "PRECHECK", "PRECHECK-ANSWER", "GREETING", "HOP-ACK");
     /** The fields of the library's messages that a label shows. The other fields only concern retries and leases. */
     private static final Set<String> LIBRARY_FIELDS = Set.of("node", "ids", "nominee", "term");
 
@@ -88,8 +85,13 @@ public record MessageLabel(String type, String content) {
      * which textbooks neither draw nor count.
      */
     public static boolean isRoutine(String type) {
+        return isHeartbeat(type) || ROUTINE_TYPES.contains(type.toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns whether a type names a heartbeat or its reply. No other message of a user's kernel counts as routine. */
+    public static boolean isHeartbeat(String type) {
         String name = type.toUpperCase(Locale.ROOT);
-        return name.contains("HEARTBEAT") || ROUTINE_TYPES.contains(name);
+        return name.contains("HEARTBEAT") || name.equals("BATIMENTO") || name.equals("HEARD");
     }
 
     @Override

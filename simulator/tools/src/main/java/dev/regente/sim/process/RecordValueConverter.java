@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /**
  * Converts Java records to the JSON values that the simulator exchanges with external programs, and back. A record
@@ -31,9 +32,16 @@ import java.util.TreeSet;
  */
 public final class RecordValueConverter {
     private final Map<String, List<Class<?>>> known = new TreeMap<>();
+    private final UnaryOperator<Object> interner;
 
     /** Creates a converter that can instantiate the records and enums among {@code classes}. */
     public RecordValueConverter(Collection<? extends Class<?>> classes) {
+        this(classes, UnaryOperator.identity());
+    }
+
+    /** Creates a converter that replaces each node id and scalar that it reads by the equal object from {@code interner}. */
+    public RecordValueConverter(Collection<? extends Class<?>> classes, UnaryOperator<Object> interner) {
+        this.interner = interner;
         for (Class<?> type : classes) {
             if (type.isRecord() || type.isEnum()) {
                 known.computeIfAbsent(type.getSimpleName(), name -> new ArrayList<>())
@@ -123,7 +131,7 @@ public final class RecordValueConverter {
         } else if (value.equals(JsonValues.NULL) && !type.isPrimitive()) {
             return null;
         } else if (type == NodeId.class) {
-            return NodeId.of(JsonValues.asInt(value));
+            return interner.apply(NodeId.of(JsonValues.asInt(value)));
         } else if (value instanceof Value.Bytes bytes && Value.class.isAssignableFrom(type)) {
             return ValueCodec.decode(bytes);
         } else if (type.isEnum() && value instanceof Value.Text) {
@@ -133,7 +141,7 @@ public final class RecordValueConverter {
         } else if (value instanceof Value.Rec rec) {
             return convertRecordOrEnum(rec, type);
         }
-        return convertScalar(value, type);
+        return interner.apply(convertScalar(value, type));
     }
 
     private static Object convertScalar(Value value, Class<?> type) {

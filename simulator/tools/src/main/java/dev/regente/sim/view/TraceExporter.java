@@ -62,8 +62,8 @@ public record TraceExporter(
         }
         return switch (format) {
             case SHIVIZ -> toShiViz(events, shown);
-            case MERMAID -> toSequenceDiagram(describeSource(trace.head()), events, shown, Notation.MERMAID);
-            case PLANTUML -> toSequenceDiagram(describeSource(trace.head()), events, shown, Notation.PLANTUML);
+            case MERMAID -> toSequenceDiagram(trace.head(), events, shown, Notation.MERMAID);
+            case PLANTUML -> toSequenceDiagram(trace.head(), events, shown, Notation.PLANTUML);
         };
     }
 
@@ -129,9 +129,10 @@ public record TraceExporter(
                 "@enduml\n");
     }
 
-    private String toSequenceDiagram(String source, List<ObjectNode> events, List<Integer> nodes, Notation notation) {
+    private String toSequenceDiagram(ObjectNode head, List<ObjectNode> events, List<Integer> nodes, Notation notation) {
         StringBuilder out = new StringBuilder(notation.begin());
-        out.append(notation.comment().formatted(source));
+        out.append(notation.comment().formatted(describeSource(head)));
+        boolean ofUserKernel = head.path("algorithm").asText().matches("(class|process):.*");
         nodes.forEach(node -> out.append(notation.participant().formatted(node)));
         Set<String> sentHere = new HashSet<>();
         int lines = 0;
@@ -139,7 +140,7 @@ public record TraceExporter(
             int node = event.get("node").asInt();
             StringBuilder part = new StringBuilder();
             JsonNode message = event.path("message");
-            if (!message.isMissingNode() && isShown(message, nodes, "from")) {
+            if (!message.isMissingNode() && isShown(message, nodes, "from", ofUserKernel)) {
                 boolean received = event.path("kind").asText().equals("received");
                 String arrow = received ? notation.message() : notation.lost();
                 part.append(arrow.formatted(message.path("from").asInt(), node, formatMessageLabel(message)));
@@ -149,11 +150,20 @@ public record TraceExporter(
                 part.append(notation.note().formatted(node, stripMarkup(note)));
             }
             for (JsonNode sent : event.path("sent")) {
-                boolean lost = Set.of("lost", "cut").contains(sent.path("fate").asText());
-                if (lost
-                        && isShown(sent, nodes, "to")
+                String fate = sent.path("fate").asText();
+                int to = sent.path("to").asInt();
+                if (!isShown(sent, nodes, "to", ofUserKernel)) {
+                    continue;
+                }
+                if (Set.of("lost", "cut", "unmatched").contains(fate)
                         && sentHere.add(sent.path("id").asText())) {
-                    part.append(notation.lost().formatted(node, sent.path("to").asInt(), formatMessageLabel(sent)));
+                    part.append(notation.lost().formatted(node, to, formatMessageLabel(sent)));
+                } else if (fate.equals("untraced")) {
+                    part.append(notation.note()
+                            .formatted(
+                                    node,
+                                    "sends " + formatMessageLabel(sent) + " to n" + to
+                                            + ", whose trace is missing or incomplete"));
                 }
             }
             lines += (int) part.chars().filter(c -> c == '\n').count();
@@ -178,10 +188,10 @@ public record TraceExporter(
                 .toString());
     }
 
-    private boolean isShown(JsonNode message, List<Integer> nodes, String otherEnd) {
-        return nodes.contains(message.path(otherEnd).asInt())
-                && (includeHeartbeats
-                        || !MessageLabel.isRoutine(message.path("type").asText()));
+    private boolean isShown(JsonNode message, List<Integer> nodes, String otherEnd, boolean ofUserKernel) {
+        String type = message.path("type").asText();
+        boolean isRoutine = ofUserKernel ? MessageLabel.isHeartbeat(type) : MessageLabel.isRoutine(type);
+        return nodes.contains(message.path(otherEnd).asInt()) && (includeHeartbeats || !isRoutine);
     }
 
     /**
@@ -225,7 +235,7 @@ public record TraceExporter(
         for (JsonNode sent : event.path("sent")) {
             text.append(
                     " ->n" + sent.path("to").asInt() + " " + sent.path("type").asText());
-            text.append(sent.has("fate") ? " (" + sent.path("fate").asText() + ")" : "");
+            text.append(sent.has("fate") ? " (" + sent.path("fate").asText().replace("unmatched", "lost") + ")" : "");
         }
         String note = formatNote(event);
         return note.isEmpty() || note.equals(event.path("kind").asText()) ? text.toString() : text + " | " + note;

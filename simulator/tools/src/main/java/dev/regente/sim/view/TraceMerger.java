@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sim.trace.CausalClocks;
 import dev.regente.sim.trace.RunTraceWriter;
 import dev.regente.sim.view.TracedConnections.End;
+import dev.regente.sim.view.TracedProcess.SentMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,11 +30,13 @@ import java.util.regex.Pattern;
  *
  * <p>Messages between real nodes carry no id, so each received message is matched with a sent one by its text. That
  * works because connections preserve order: the messages that one node received from another are a subsequence of those
- * that were sent. A sent message without a match is labelled "unmatched".
+ * that were sent. A sent message without a match is labelled "unmatched", or "untraced" if the receiver's trace cannot
+ * show whether it arrived.
  *
  * <p>The traces of {@code lab node} need more than that: a student's messages often have no content, Java and Python
  * print them differently, and a node without heartbeats is silent while it runs. There, a message is matched by its type
- * and its {@linkplain TracedConnections connection}, and a process has ended when a peer sees its connection close.
+ * and its {@linkplain TracedConnections connection}, and a process that did not record its own end has ended when a
+ * peer sees its connection close.
  *
  * <p>The clocks of different machines disagree. If a process appears to have received a message before it was sent, the
  * receiver's clock is moved forward, and the header line records the largest such correction. If a node was restarted,
@@ -48,69 +51,19 @@ public final class TraceMerger {
     private static final int WINDOW = 4_096;
     private static final Pattern ELECTED = Pattern.compile("Elected\\[token=([0-9]+)]");
 
-    private final List<NodeProcess> processes = new ArrayList<>();
+    private final List<TracedProcess> processes = new ArrayList<>();
     private final Set<Integer> nodes = new LinkedHashSet<>();
     private final ObjectNode head;
-    private final TracedConnections<NodeProcess> connections = new TracedConnections<>();
-
-    /** The events of one process of a node, from its start to its end. */
-    private static final class NodeProcess {
-        final int node;
-        final long baseNanos;
-        final List<ObjectNode> events = new ArrayList<>();
-        /** Maps the index of each receive event to the matching sent message. Unmatched events have no entry. */
-        final Map<Integer, SentMessage> received = new HashMap<>(); // Never iterated, so its order does not matter.
-        /** The messages sent by each event. */
-        final Map<Integer, List<SentMessage>> sent = new HashMap<>(); // Never iterated, so its order does not matter.
-
-        long shiftNanos;
-        int next;
-        NodeProcess previous;
-        /** The processes of the same node whose traces come directly before this process's trace in a file. */
-        final Set<NodeProcess> predecessors = new LinkedHashSet<>();
-
-        NodeProcess(int node, long baseNanos) {
-            this.node = node;
-            this.baseNanos = baseNanos;
-        }
-
-        long computeCorrectedTime(int event) {
-            return baseNanos + events.get(event).path("at").asLong() + shiftNanos;
-        }
-
-        boolean isLabNode() {
-            return events.get(0).path("part").asText().equals("lab");
-        }
-
-        boolean isFullyMerged() {
-            return next == events.size();
-        }
-    }
-
-    /** A message that was sent. */
-    private static final class SentMessage {
-        final NodeProcess process;
-        final int event;
-        final JsonNode content;
-        long id;
-        boolean isMerged;
-        boolean arrived;
-
-        SentMessage(NodeProcess process, int event, JsonNode content) {
-            this.process = process;
-            this.event = event;
-            this.content = content;
-        }
-    }
+    private final TracedConnections connections;
 
     private TraceMerger(List<List<TraceFile>> files) {
         this.head = files.get(0).get(0).head();
-        Map<String, NodeProcess> known = new TreeMap<>();
+        Map<String, TracedProcess> known = new TreeMap<>();
         for (List<TraceFile> file : files) {
-            Map<Integer, NodeProcess> lastByNode = new TreeMap<>();
+            Map<Integer, TracedProcess> lastByNode = new TreeMap<>();
             for (TraceFile trace : file) {
-                NodeProcess process = addTraceToProcess(trace, known);
-                NodeProcess previous = lastByNode.put(process.node, process);
+                TracedProcess process = addTraceToProcess(trace, known);
+                TracedProcess previous = lastByNode.put(process.node, process);
                 if (previous != null && previous != process) {
                     process.predecessors.add(previous);
                 }
@@ -122,12 +75,13 @@ public final class TraceMerger {
         for (int node : nodes) {
             orderProcesses(node);
         }
-        processes.forEach(TraceMerger::sortAndDeduplicateEvents);
-        processes.forEach(process -> connections.add(process, process.node, process.events));
+        processes.forEach(TracedProcess::sortEventsAndFindGaps);
+        connections = new TracedConnections(
+                processes.stream().filter(TracedProcess::isLabNode).toList());
     }
 
     /** Returns the process that wrote a trace, and adds the events of the trace to it. */
-    private NodeProcess addTraceToProcess(TraceFile file, Map<String, NodeProcess> known) {
+    private TracedProcess addTraceToProcess(TraceFile file, Map<String, TracedProcess> known) {
         ObjectNode traceHead = file.head();
         if (!traceHead.path("origin").asText().equals("node")) {
             throw new IllegalArgumentException(
@@ -140,10 +94,11 @@ public final class TraceMerger {
         file.nodes().forEach(nodes::add);
         int node = traceHead.path("node").asInt();
         nodes.add(node);
-        NodeProcess process = known.computeIfAbsent(
+        TracedProcess process = known.computeIfAbsent(
                 node + "/" + traceHead.path("process").asText(),
-                key -> new NodeProcess(node, traceHead.path("wallMillis").asLong() * MILLI));
+                key -> new TracedProcess(node, traceHead.path("wallMillis").asLong() * MILLI));
         process.events.addAll(file.events());
+        file.rest().forEach(line -> process.droppedLines += line.path("lost").asLong());
         return process;
     }
 
@@ -152,12 +107,12 @@ public final class TraceMerger {
      * their clocks.
      */
     private void orderProcesses(int node) {
-        List<NodeProcess> left = new ArrayList<>(processes);
+        List<TracedProcess> left = new ArrayList<>(processes);
         left.removeIf(process -> process.node != node);
-        NodeProcess last = null;
+        TracedProcess last = null;
         for (int place = 0; place < processes.size(); place++) {
             if (processes.get(place).node == node) {
-                NodeProcess next = left.stream()
+                TracedProcess next = left.stream()
                         .filter(process -> left.stream().noneMatch(process.predecessors::contains))
                         .findFirst()
                         .orElse(left.get(0)); // if the files contradict each other, use the clocks
@@ -167,17 +122,6 @@ public final class TraceMerger {
                 processes.set(place, next);
             }
         }
-    }
-
-    /**
-     * Sorts the events of a process and removes duplicates, because the user may list its trace files in any order or
-     * more than once.
-     */
-    private static void sortAndDeduplicateEvents(NodeProcess process) {
-        Map<Long, ObjectNode> byNumber = new TreeMap<>();
-        process.events.forEach(event -> byNumber.put(event.path("event").asLong(), event));
-        process.events.clear();
-        process.events.addAll(byNumber.values());
     }
 
     /**
@@ -200,7 +144,7 @@ public final class TraceMerger {
     /** Finds the sent message for each received one. */
     private void matchMessages() {
         Map<String, List<SentMessage>> links = new TreeMap<>();
-        for (NodeProcess process : processes) {
+        for (TracedProcess process : processes) {
             for (int i = 0; i < process.events.size(); i++) {
                 for (JsonNode sent : process.events.get(i).path("sent")) {
                     SentMessage sending = new SentMessage(process, i, sent);
@@ -211,7 +155,7 @@ public final class TraceMerger {
             }
         }
         Map<String, Integer> reached = new HashMap<>(); // For each link, the index of the next sent message to try.
-        for (NodeProcess process : processes) {
+        for (TracedProcess process : processes) {
             for (int i = 0; i < process.events.size(); i++) {
                 JsonNode message = process.events.get(i).path("message");
                 if (message.isMissingNode()) {
@@ -233,18 +177,46 @@ public final class TraceMerger {
         }
     }
 
-    private boolean canMatch(SentMessage sent, NodeProcess receiver, int event) {
+    private boolean canMatch(SentMessage sent, TracedProcess receiver, int event) {
         JsonNode received = receiver.events.get(event).path("message");
-        int from = sent.process.node;
-        int to = receiver.node;
-        Optional<End<NodeProcess>> arrivedOver =
-                receiver.isLabNode() ? connections.findPeerEnd(receiver, event, to, from) : Optional.empty();
-        if (arrivedOver.isEmpty()) {
-            return sent.content.path("text").equals(received.path("text"));
+        Optional<End> sentOver = connections.findEnd(sent.process, sent.event, receiver.node);
+        Optional<End> arrivedOver =
+                connections.findEnd(receiver, event, sent.process.node).flatMap(connections::findPeerEnd);
+        if (arrivedOver.isPresent()
+                || sentOver.flatMap(connections::findPeerEnd).isPresent()) {
+            return sentOver.equals(arrivedOver) && sent.content.path("type").equals(received.path("type"));
         }
-        Optional<End<NodeProcess>> sentOver = connections.findOwnEnd(sent.process, sent.event, from, to);
-        return sent.content.path("type").equals(received.path("type"))
-                && (connections.arePaired(from, to) ? sentOver.equals(arrivedOver) : sentOver.isPresent());
+        return !hadNoConnection(sent, receiver.node)
+                && sent.content.path("text").equals(received.path("text"));
+    }
+
+    private boolean hadNoConnection(SentMessage sent, int to) {
+        return sent.process.isLabNode()
+                && sent.process.gaps.isEmpty()
+                && connections.findEnd(sent.process, sent.event, to).isEmpty();
+    }
+
+    /** Returns whether the traces show that a message without a match never arrived. */
+    private boolean isKnownToBeLost(SentMessage sent, int to) {
+        long sentNanos = sent.process.computeCorrectedTime(sent.event);
+        Optional<End> sentOver = connections.findEnd(sent.process, sent.event, to);
+        Optional<End> peerEnd = sentOver.flatMap(connections::findPeerEnd);
+        TracedProcess receiver = peerEnd.map(End::process)
+                .or(() -> processes.stream()
+                        .filter(process -> process.node == to)
+                        .reduce((earlier, later) -> later.computeCorrectedTime(0) <= sentNanos ? later : earlier))
+                .orElse(null);
+        if (receiver == null || hadNoConnection(sent, to)) {
+            return receiver != null;
+        }
+        boolean beginsTooLate =
+                sentOver.isPresent() && peerEnd.isEmpty() && receiver.computeCorrectedTime(0) > sentNanos;
+        boolean endsTooEarly =
+                !receiver.hasStopped() && receiver.computeCorrectedTime(receiver.events.size() - 1) < sentNanos;
+        // Messages of one type look alike, so after a gap it is unknown which of a connection's messages are missing.
+        long sinceNanos = sentOver.map(end -> sent.process.computeCorrectedTime(end.opened()))
+                .orElse(sentNanos);
+        return !beginsTooLate && !endsTooEarly && !receiver.hasGapBetween(sinceNanos, sentNanos + SILENT_NANOS);
     }
 
     /**
@@ -257,12 +229,16 @@ public final class TraceMerger {
         boolean moved = true;
         for (int round = 0; moved && round < 4 * processes.size() + 4; round++) {
             moved = false;
-            for (NodeProcess process : processes) {
+            for (TracedProcess process : processes) {
                 long early = process.previous == null
                         ? 0
                         : process.previous.computeCorrectedTime(process.previous.events.size() - 1)
                                 + MILLI
                                 - process.computeCorrectedTime(0);
+                if (process.previous != null && process.isLabNode() && process.received.isEmpty()) {
+                    // No message shows how wrong its clock is, so assume that the restart has not changed that.
+                    early = Math.max(early, process.previous.shiftNanos - process.shiftNanos);
+                }
                 if (early > 0) {
                     process.shiftNanos += early;
                     moved = true;
@@ -292,7 +268,7 @@ public final class TraceMerger {
                 .mapToLong(process -> process.computeCorrectedTime(process.events.size() - 1))
                 .max()
                 .orElse(0);
-        for (NodeProcess process : processes) {
+        for (TracedProcess process : processes) {
             int last = process.events.size() - 1;
             long lastNanos = process.computeCorrectedTime(last);
             long restartNanos = processes.stream()
@@ -300,9 +276,17 @@ public final class TraceMerger {
                     .mapToLong(other -> other.computeCorrectedTime(0))
                     .min()
                     .orElse(Long.MAX_VALUE);
-            OptionalLong noticed = process.isLabNode() ? findTimeOfDisconnection(process) : OptionalLong.empty();
-            boolean fellSilent = !process.isLabNode() && lastNanos < end - SILENT_NANOS;
-            if (restartNanos != Long.MAX_VALUE || noticed.isPresent() || fellSilent) {
+            List<End> peerEnds = nodes.stream()
+                    .flatMap(
+                            peer -> connections.findEnd(process, last, peer).flatMap(connections::findPeerEnd).stream())
+                    .toList();
+            OptionalLong noticed = peerEnds.stream()
+                    .filter(peerEnd -> peerEnd.closed() != End.NEVER)
+                    .mapToLong(peerEnd -> peerEnd.process().computeCorrectedTime(peerEnd.closed()))
+                    .min();
+            boolean fellSilent =
+                    process.isLabNode() ? missesLaterProcess(lastNanos, peerEnds) : lastNanos < end - SILENT_NANOS;
+            if (!process.hasStopped() && (restartNanos != Long.MAX_VALUE || noticed.isPresent() || fellSilent)) {
                 long afterLast = noticed.isEmpty()
                         ? MILLI
                         : Math.max(0, Math.min(noticed.getAsLong(), restartNanos) - MICRO - lastNanos);
@@ -311,27 +295,28 @@ public final class TraceMerger {
                         .put("node", process.node)
                         .put("kind", "crashed")
                         .put("what", "its trace ends")
+                        .put("unobserved", process.isLabNode() && noticed.isEmpty())
                         .put("role", "down"));
             }
         }
     }
 
-    /** Returns when a peer first saw one of the connections close that were open at the end of a process's trace. */
-    private OptionalLong findTimeOfDisconnection(NodeProcess process) {
-        return nodes.stream()
-                .flatMap(peer -> connections.findPeerEnd(process, process.events.size(), process.node, peer).stream())
-                .filter(end -> end.closed() != End.NEVER)
-                .mapToLong(end -> end.process().computeCorrectedTime(end.closed()))
-                .min();
+    /** Returns whether a process started after the last event of a lab node, and ran without connecting to it. */
+    private boolean missesLaterProcess(long lastNanos, List<End> peerEnds) {
+        return processes.stream()
+                .anyMatch(other -> other.computeCorrectedTime(0) > lastNanos
+                        && other.computeCorrectedTime(other.events.size() - 1)
+                                > other.computeCorrectedTime(0) + SILENT_NANOS
+                        && peerEnds.stream().noneMatch(end -> end.process() == other));
     }
 
     private TraceFile mergeEvents() {
         CausalClocks clocks = new CausalClocks(List.copyOf(nodes));
         TraceFile merged = new TraceFile(JSON.createObjectNode(), new ArrayList<>(), new ArrayList<>());
-        PriorityQueue<NodeProcess> ready = new PriorityQueue<>(
-                Comparator.<NodeProcess>comparingLong(process -> process.computeCorrectedTime(process.next))
+        PriorityQueue<TracedProcess> ready = new PriorityQueue<>(
+                Comparator.<TracedProcess>comparingLong(process -> process.computeCorrectedTime(process.next))
                         .thenComparingInt(process -> process.node));
-        Deque<NodeProcess> parked = new ArrayDeque<>(processes);
+        Deque<TracedProcess> parked = new ArrayDeque<>(processes);
         Map<Long, Integer> holders = new TreeMap<>();
         long begin = processes.stream()
                 .mapToLong(process -> process.computeCorrectedTime(0))
@@ -340,7 +325,7 @@ public final class TraceMerger {
         long now = 0;
         long ids = 0;
         while (!ready.isEmpty() || !parked.isEmpty()) {
-            for (NodeProcess waiting : List.copyOf(parked)) {
+            for (TracedProcess waiting : List.copyOf(parked)) {
                 if (canMergeNextEvent(waiting)) {
                     parked.remove(waiting);
                     ready.add(waiting);
@@ -356,7 +341,7 @@ public final class TraceMerger {
                         .ifPresent(process -> process.received.remove(process.next));
                 continue;
             }
-            NodeProcess process = ready.poll();
+            TracedProcess process = ready.poll();
             int at = process.next++;
             ObjectNode event = process.events.get(at).deepCopy();
             now = Math.max(now, process.computeCorrectedTime(at) - begin);
@@ -384,8 +369,11 @@ public final class TraceMerger {
                 leaving.isMerged = true;
                 clocks.recordSend(process.node, leaving.id);
                 ((ObjectNode) sent).put("id", leaving.id);
-                if (!leaving.arrived && hasTraceOfNode(sent.path("to").asInt())) {
-                    ((ObjectNode) sent).put("fate", "unmatched");
+                if (!leaving.arrived) {
+                    ((ObjectNode) sent)
+                            .put(
+                                    "fate",
+                                    isKnownToBeLost(leaving, sent.path("to").asInt()) ? "unmatched" : "untraced");
                 }
             }
             event.put("lamport", clocks.lamportClockOf(process.node));
@@ -404,13 +392,9 @@ public final class TraceMerger {
         return merged;
     }
 
-    private boolean canMergeNextEvent(NodeProcess process) {
+    private boolean canMergeNextEvent(TracedProcess process) {
         SentMessage sending = process.received.get(process.next);
         return (sending == null || sending.isMerged) && (process.previous == null || process.previous.isFullyMerged());
-    }
-
-    private boolean hasTraceOfNode(int node) {
-        return processes.stream().anyMatch(process -> process.node == node);
     }
 
     /**

@@ -27,6 +27,7 @@ public final class ViewerPage implements AutoCloseable {
             "glossary.js",
             "trace.js",
             "story.js",
+            "real-story.js",
             "story-words.js",
             "expectation-words.js",
             "stage.js",

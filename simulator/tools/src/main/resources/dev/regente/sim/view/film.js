@@ -63,7 +63,17 @@ class Film {
     this.parts.push(fresh.slice(0, end));
     this.last = fresh.slice(end);
     this.length += end;
+    if (this.head && RunTrace.isReal(this.head)) this.endUnreceivedFlights();
     this.findStrays();
+  }
+
+  /** Lets the messages that no real node received fly for the usual time. One whose fate is unknown vanishes half-way. */
+  endUnreceivedFlights() {
+    for (const flight of this.flights.filter(each => each.lost || each.until === Infinity)) {
+      if (!flight.lost) Object.assign(flight, {label: flight.label + " ?", share: 0.55});
+      flight.until = flight.at + this.usual;
+      this.end = Math.max(this.end, flight.until + this.usual);
+    }
   }
 
   line(text) {
@@ -105,7 +115,7 @@ class Film {
       if (text.includes("next=null") || course[course.length - 1].role === "leader") this.reading.add(from); else this.reading.delete(from);
       return this.reading.has(from);
     }
-    return RunTrace.QUIET.has(type) || type === "ROW" && this.reading.has(to);
+    return RunTrace.isQuiet(this.head, type) || type === "ROW" && this.reading.has(to);
   }
 
   /** Whether a node explains something that it has not explained a moment ago. */
@@ -116,7 +126,7 @@ class Film {
   }
 
   send(from, sent, at) {
-    const flight = {id: sent.id, from, to: sent.to, type: sent.type, label: Film.label(sent), text: sent.text, quiet: this.isQuiet(sent, from, sent.to), at, until: Infinity, lost: sent.fate === "lost" || sent.fate === "cut"};
+    const flight = {id: sent.id, from, to: sent.to, type: sent.type, label: Film.label(sent), text: sent.text, quiet: this.isQuiet(sent, from, sent.to), at, until: Infinity, lost: RunTrace.LOST.has(sent.fate)};
     if (flight.lost) flight.until = at + this.usual;
     else if (this.open.has(sent.id)) this.open.get(sent.id).push(flight);
     else this.open.set(sent.id, [flight]);
@@ -142,7 +152,7 @@ class Film {
     const course = this.courses.get(e.node);
     if (!course) return;
     // the traces of real nodes may begin in the middle of a run: a node that does not start there was already up
-    const ranBefore = /^nodes?$/.test(this.head.origin) && course.length === 1 && !course[0].up && e.kind !== "started";
+    const ranBefore = RunTrace.isReal(this.head) && course.length === 1 && !course[0].up && e.kind !== "started";
     if (ranBefore) course[0] = {...course[0], up: true, role: e.role || "seeking", term: e.term || 0, leader: e.leader ?? null};
     const last = course[course.length - 1], now = {...last, at};
     if (e.kind === "started") { now.up = true; now.paused = false; if (now.role === "down") now.role = "seeking"; }
@@ -242,7 +252,7 @@ class Film {
     const look = flight => {
       const gone = time - flight.at, whole = Math.min(flight.until, Math.max(this.end, flight.at + usual)) - flight.at || 1e-9;
       if (flight.at > time || gone > whole + (flight.lost ? usual * 0.7 : 0)) return;
-      const progress = Math.min(1, gone / whole) * (flight.lost ? flight.share || 0.55 : 1);
+      const progress = Math.min(1, gone / whole) * (flight.share || (flight.lost ? 0.55 : 1));
       seen.push({id: flight.id, from: flight.from, to: flight.to, type: flight.type, label: flight.label, quiet: flight.quiet, flight, progress,
         kind: flight.lost && gone >= whole ? "lost" : flight.quiet ? "heartbeat" : "election", broken: flight.lost ? Math.max(0, (gone - whole) / (usual * 0.7)) : 0});
     };

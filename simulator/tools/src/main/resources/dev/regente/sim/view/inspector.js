@@ -34,8 +34,9 @@ class Inspector {
   static line(e) {
     const told = (e.explained || []).map(why => Explained.text(why));
     const notices = (e.notices || []).filter(notice => !notice.startsWith("LeadUntil")).map(Words.notice);
-    const gone = (e.sent || []).filter(s => s.fate === "lost" || s.fate === "cut" || s.fate === "corrupted").map(s => s.type + " → n" + s.to + " " + Words.get("lost"));
-    return [Inspector.sentence(e).replace(/^n\d+ /, ""), ...told, ...notices, ...gone].join(" · ");
+    const gone = (e.sent || []).filter(s => RunTrace.LOST.has(s.fate) || s.fate === "corrupted").map(s => s.type + " → n" + s.to + " " + Words.get("lost"));
+    const untraced = (e.sent || []).filter(s => s.fate === "untraced").map(s => s.type + " → n" + s.to + " (" + Words.get("fate").untraced + ")");
+    return [Inspector.sentence(e).replace(/^n\d+ /, ""), ...told, ...notices, ...gone, ...untraced].join(" · ");
   }
 
   /** Returns the text that a search uses: the list entry and the values in the trace. */

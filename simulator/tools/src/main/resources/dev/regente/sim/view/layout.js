@@ -172,7 +172,7 @@ class Layout {
       const x2 = this.px(this.pos[m.receive[k]]);
       return m.fate[k] === "dropped" ? [x1, y1, x1 + (x2 - x1) * 0.86, y1 + (y2 - y1) * 0.86] : [x1, y1, x2, y2];
     }
-    const reach = Math.min(0.55, 60 / Math.max(1, Math.abs(y2 - y1)) + 0.2);
+    const reach = 1 - 0.3 * this.spacing / Math.max(this.spacing, Math.abs(y2 - y1)); // ends just before the receiver's lane
     return [x1, y1, x1 + Math.max(9, Math.min(30, this.scale * 1.1)), y1 + (y2 - y1) * reach];
   }
 

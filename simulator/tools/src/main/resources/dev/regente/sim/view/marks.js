@@ -9,7 +9,7 @@ class Marks extends Layout {
     const add = k => {
       const type = m.type[k];
       const fate = m.fate[k];
-      const lost = fate === "lost" || fate === "cut" || fate === "dropped" || fate === "unmatched";
+      const lost = RunTrace.LOST.has(fate) || fate === "dropped";
       const key = (t.quiet[type] ? 0 : 1 + type) * 3 + (lost ? 1 : m.receive[k] < 0 ? 2 : 0);
       let group = groups.get(key);
       if (!group) groups.set(key, group = []);

@@ -212,7 +212,7 @@ class Picture extends Marks {
       x.lineWidth = 1;
       x.strokeRect(a + 0.5, y - high, Math.max(2, b - a), 2 * high);
       if (b - a > 70) {
-        const text = Words.get(gap.what);
+        const text = Words.get(this.trace.lacksTrace(gap.lane) ? "noTrace" : gap.what);
         x.font = "600 11px system-ui, sans-serif";
         x.textAlign = "left";
         const from = Math.max(a, Picture.GUTTER) + 16, wide = x.measureText(text).width;
@@ -296,7 +296,7 @@ class Picture extends Marks {
       const y = this.y(lane);
       if (y < Picture.TOP - 10 || y > this.h + 20) continue;
       const role = t.role(lane, i), gap = t.gapAt(lane, i);
-      const what = gap ? gap.what : role ? role.role : "";
+      const what = this.trace.lacksTrace(lane) ? "noTrace" : gap ? gap.what : role ? role.role : "";
       x.textAlign = "left";
       x.font = "700 14px system-ui, sans-serif";
       x.fillStyle = c.ink;

@@ -60,6 +60,7 @@ class StoryPlayer {
     if (forward || this.time > 0) this.viewer.follow(caption.index); // not when the page opens
     const next = this.captions.find(each => each.at > caption.at), room = next ? (next.at - caption.at) / 1e6 * 0.9 : Infinity;
     this.target = Math.min(film.end, caption.at / 1e6 + Math.min(film.usual * 0.55, room)); // so that messages are visible in transit
+    if (caption.kind === "end" && RunTrace.isReal(film.head)) this.target = film.end;
     const calm = matchMedia("(prefers-reduced-motion: reduce)").matches;
     this.time = forward && !calm ? this.startOf(k) : this.target;
     this.run();
@@ -131,7 +132,7 @@ class StoryPlayer {
     const nodes = film.nodes.map(id => {
       const node = film.node(id, time), follows = node.role === "follower" ? node.leader : null;
       if (id === film.database) return film.databaseAt(time, !node.up ? say("down") : node.paused ? say("paused") : "");
-      const note = !node.up ? say("down") : node.paused ? say("paused") : node.leads ? say("leader") + (node.term ? " · " + say("term") + " " + node.term : "") : follows !== null ? say("follower") + " " + follows : say(node.role === "leader" ? "expired" : "seeking");
+      const note = this.trace.lacksTrace(this.trace.laneOf.get(id)) ? say("noTrace") : !node.up ? say("down") : node.paused ? say("paused") : node.leads ? say("leader") + (node.term ? " · " + say("term") + " " + node.term : "") : follows !== null ? say("follower") + " " + follows : say(node.role === "leader" ? "expired" : "seeking");
       return {id, up: node.up, paused: node.paused, leads: node.leads, follows, term: node.term, votes: node.votes, note};
     });
     const before = performance.now();

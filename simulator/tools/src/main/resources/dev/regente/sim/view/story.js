@@ -22,7 +22,7 @@ class Story {
   static ANNOUNCES = new Set(["COORDINATOR", "ELECTED", "NEWCOORDINATOR"]);
 
   /** Returns the captions of a trace, in the language of the page. With `all`, none is left out to keep them few. */
-  static of(trace, all = false) { return trace.size === 0 ? [] : new Story(trace).tell(all); }
+  static of(trace, all = false) { return trace.size === 0 ? [] : new (RunTrace.isReal(trace.head) ? RealStory : Story)(trace).tell(all); }
 
   constructor(trace) {
     const {algorithm, safety, system, wins} = trace.head;
@@ -58,7 +58,7 @@ class Story {
     if (!led) this.add("start", 0, [], 7, this.store < 0 || this.down.has(this.store) ? say.begin(running) : say.beginWithDatabase(running - 1), this.elects ? [say.nobodyYet, observers.length ? say.observe(observers) : ""].join(" ").trim() : "");
     for (const moment of this.moments()) this[moment.what](moment);
     if (trace.end && !Words.counted) this.end();
-    const kept = all ? this.captions.sort((a, b) => a.index - b.index) : this.shorten();
+    const kept = all ? this.captions.sort((a, b) => a.index - b.index) : this.withEndsOfSplitBrains(this.shorten());
     return kept.map(({index, at, nodes, kind, text, why, until}) => ({index, at, nodes, kind, text, why, until}));
   }
 
@@ -109,10 +109,12 @@ class Story {
     const {m, quiet} = this.trace, found = [], byHand = [];
     for (let k = 0; k < m.send.length; k++) {
       if (m.send[k] < 0 || m.from[k] === m.to[k] || quiet[m.type[k]]) continue;
-      if (this.isLostByHand(k)) byHand.push(k); else if (found.length <= Story.FEW && Explained.own(this.say.strays, m.fate[k])) found.push(k);
+      if (this.isLostByHand(k)) byHand.push(k); else if (found.length <= Story.FEW && this.isStray(k)) found.push(k);
     }
     return found.length > Story.FEW ? byHand : [...found, ...byHand];
   }
+
+  isStray(k) { return !!Explained.own(this.say.strays, this.trace.m.fate[k]); }
 
   /** Whether message k is a lost announcement of a leader to a node that still looks for one. */
   isUnheard(k) {
@@ -166,7 +168,7 @@ class Story {
     this.paused.delete(moment.lane);
     this.lapsed.delete(moment.lane);
     if (this.tellsOfDatabase("down", moment, "crashes")) return;
-    const {origin} = this.trace.head, real = origin === "nodes" || origin === "node"; // of a real node only its silence is known, not a crash
+    const real = RunTrace.isReal(this.trace.head); // of a real node only its silence is known, not a crash
     this.together("down", moment, led ? 4 : 2, real ? this.say.stops : this.say.crashes, led ? this.say.led(this.id(moment.lane)) : "");
   }
 
@@ -242,7 +244,7 @@ class Story {
   heal({i}) { this.add("healed", i, [], 3, this.say.heals); }
 
   stray({i, k}) {
-    const {m, types} = this.trace, from = this.id(m.from[k]), to = this.id(m.to[k]), lost = m.fate[k] === "lost" || m.fate[k] === "corrupted";
+    const {m, types} = this.trace, from = this.id(m.from[k]), to = this.id(m.to[k]), lost = RunTrace.LOST.has(m.fate[k]) || m.fate[k] === "corrupted";
     const what = types[m.type[k]] + this.say.way(from, to), why = this.isUnheard(k) ? this.say.unheard(to, from) : "";
     if (this.isLostByHand(k)) this.add("lost", i, [from, to], 4, this.say.youLose(what), why);
     else this.add(lost ? "lost" : "late", i, [from, to], lost ? 3 : 2, this.say.strays[m.fate[k]](what), why);
@@ -384,19 +386,33 @@ class Story {
 
   /** Reduces the number of captions: drops the least important ones first, then repetitions, then the last ones. */
   shorten() {
-    const few = list => list.length <= Story.MOST, heavy = each => each.weight >= 6;
+    const few = list => list.length <= this.constructor.MOST, heavy = each => each.weight >= 6;
     let kept = this.captions.sort((a, b) => a.index - b.index);
     for (let least = 1; least <= 2 && !few(kept); least++) kept = kept.filter(each => each.weight > least);
     if (few(kept)) return kept;
     const told = new Map(), count = each => told.set(each.text, (told.get(each.text) || 0) + 1).get(each.text);
     let left = kept.filter(each => count(each) > 2 && !heavy(each));
-    const first = Math.max(4, Story.MOST - 1 - kept.filter(heavy).length);
+    const first = Math.max(4, this.constructor.MOST - 1 - kept.filter(heavy).length);
     left = left.concat(kept.filter(each => !left.includes(each) && !heavy(each)).slice(first));
     if (left.length === 0) return kept;
     const changes = left.filter(each => Story.LEADS.has(each.kind)).length;
     const place = Math.min(...left.map(each => each.index));
     const more = {...left.find(each => each.index === place), kind: "more", nodes: [], text: this.say.more, why: changes ? this.say.changes(changes) : ""};
     return [...kept.filter(each => !left.includes(each)), more].sort((a, b) => a.index - b.index);
+  }
+
+  /** Adds to the kept captions those that tell how each time with several leaders ended. */
+  withEndsOfSplitBrains(kept) {
+    const {reigns, laneOf, size} = this.trace, all = new Set(kept);
+    for (const split of kept.filter(each => each.kind === "two-leaders")) {
+      const endOf = lane => reigns.find((reign, k) => reign.from > split.index && !reign.lanes.includes(lane) && reigns[k - 1]?.lanes.includes(lane))?.from ?? size;
+      const losers = split.nodes.map(id => ({id, end: endOf(laneOf.get(id))})).sort((a, b) => a.end - b.end).slice(0, -1);
+      for (const {id, end} of losers) {
+        const caption = this.captions.find(each => each.index >= end && ["retires", "down", "lapse"].includes(each.kind) && each.nodes.includes(id));
+        if (caption) all.add(caption);
+      }
+    }
+    return [...all].sort((a, b) => a.index - b.index || (a.kind === "end") - (b.kind === "end"));
   }
 
   // ---- why this node

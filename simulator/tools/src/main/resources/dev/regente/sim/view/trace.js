@@ -1,6 +1,13 @@
 /** A trace in memory: its lines, and flat arrays with the data that the picture needs for every frame. */
 class RunTrace {
   static QUIET = new Set(["HEARTBEAT", "ACK", "NACK", "PRECHECK", "PRECHECK-ANSWER", "GREETING", "HOP-ACK"]);
+  /** The fates of a message that never reaches its receiver. */
+  static LOST = new Set(["lost", "cut", "unmatched"]);
+
+  /** Whether messages of a type are routine. Of a user's messages, only heartbeats are. */
+  static isQuiet(head, type) { return RunTrace.QUIET.has(type) && (type === "HEARTBEAT" || !/^(class|process):/.test(head.algorithm)); }
+
+  static isReal(head) { return head.origin === "nodes" || head.origin === "node"; }
 
   constructor(text) {
     this.head = null;
@@ -76,7 +83,7 @@ class RunTrace {
       if (lane >= 0 && e.state) this.partsOf[lane].add(e.part);
       let loud = e.kind === "started" || e.kind === "crashed" || e.kind === "paused" || e.kind === "resumed" || e.kind === "asked";
       if (e.message) {
-        loud = loud || !RunTrace.QUIET.has(e.message.type);
+        loud = loud || !RunTrace.isQuiet(this.head, e.message.type);
         const known = sends.get(e.message.id);
         if (known !== undefined && known.length > 0) {
           const k = known[0];
@@ -94,7 +101,7 @@ class RunTrace {
           if (to === undefined) continue;
           const k = add(i, -1, lane, to, s.type, s.fate || "", s.id);
           if (sends.has(s.id)) sends.get(s.id).push(k); else sends.set(s.id, [k]);
-          loud = loud || !RunTrace.QUIET.has(s.type);
+          loud = loud || !RunTrace.isQuiet(this.head, s.type);
         }
       }
       if (e.notices) {
@@ -134,7 +141,7 @@ class RunTrace {
     this.roles.forEach(list => list.forEach((each, k) => { each.to = k + 1 < list.length ? list[k + 1].from : n; }));
     for (const key of ["send", "receive"]) m[key] = Int32Array.from(m[key]);
     for (const key of ["from", "to", "type"]) m[key] = Int16Array.from(m[key]);
-    this.quiet = this.types.map(type => RunTrace.QUIET.has(type));
+    this.quiet = this.types.map(type => RunTrace.isQuiet(this.head, type));
     this.sends();
     this.expiries();
     this.leaders();
@@ -224,6 +231,9 @@ class RunTrace {
     const shown = pairs.slice(0, 6).map(p => p[0] + "→" + p[1]).join(", ");
     return shown + (pairs.length > 6 ? ", … (" + pairs.length + ")" : "");
   }
+
+  /** Whether this is a real node whose trace was not given. */
+  lacksTrace(lane) { return RunTrace.isReal(this.head) && this.eventsOf[lane].length === 0; }
 
   event(i) { return JSON.parse(this.lines[i]); }
 

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 import picocli.CommandLine;
 
@@ -112,7 +114,10 @@ class StoryIT {
     void everyBundledScenarioHasAShortStoryThatAgreesWithTheOutput() {
         for (String name : BundledScenarios.names()) {
             String story = storyOf(name, "en");
-            assertThat(story.lines().count()).as(name).isBetween(3L, 15L);
+            // Each further leader may bring the caption that tells who gives way.
+            long furtherLeaders =
+                    story.lines().filter(line -> line.startsWith("two-leaders")).count();
+            assertThat(story.lines().count()).as(name).isBetween(3L, 15L + furtherLeaders);
             boolean beginsLed = BundledScenarios.find(name).orElseThrow().contains("initial-leader");
             assertThat(story)
                     .as(name)
@@ -368,5 +373,26 @@ class StoryIT {
                 .contains("n2 leads");
         browser.pressKeys("s");
         assertThat(browser.drainConsoleErrors()).isEmpty();
+    }
+
+    @Test
+    void shortenedStoryTellsWhoStepsDownAfterTwoLeaders() {
+        assertThat(storyOf("a-lossy-network-makes-two-coordinators", "en"))
+                .containsPattern("two-leaders 38.940 .*\\nretires .* Node 2 steps down");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ascending-start, (?s)Node 1 starts(.*Node . starts.*leads too.*That lasts.*steps down){4}",
+        "split-brain, Node 3 stops . Until now nodes 3 and 4 led at the same time",
+        "leader-stopped-first, 'Node 3 stops . Until now node 3 led, and nodes 1 and 2 followed it'",
+        "repeated-exercise, down 34.* Node 1 stops.*it may have run longer"
+    })
+    void storyOfRecordedLabNodesGivesNoVerdictOnTheOrderOfStopping(String name, String expected) throws Exception {
+        Path recorded = Path.of(
+                StoryIT.class.getResource("lab-0.8.0/" + name + ".jsonl").toURI());
+        SimCommand.createCommandLine().execute("view", recorded.toString(), "--trace", trace(name));
+        assertThat(storyOf(name, "en")).containsPattern(expected).doesNotContain("At the end nobody", "All other");
+        assertThat(storyOf(name, "pt")).doesNotContain("undefined", "Node");
     }
 }

@@ -12,9 +12,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Merges the traces of several nodes into one order that respects causes. */
@@ -215,5 +217,82 @@ class TraceMergerTest {
         assertThatThrownBy(() -> merge(head(1, "a", 1).replace("\"node\",", "\"simulation\",")))
                 .hasMessageContaining("only traces of real nodes");
         assertThatThrownBy(() -> merge(head(1, "a", 1))).hasMessageContaining("no event");
+    }
+
+    private static List<List<TraceFile>> readRepeatedExercise() throws Exception {
+        List<TraceFile> all = TraceFile.readAll(Path.of(TraceMergerTest.class
+                .getResource("lab-0.8.0/repeated-exercise.jsonl")
+                .toURI()));
+        return List.of(all.subList(0, 2), all.subList(2, 4), all.subList(4, 6));
+    }
+
+    /** Some connections of this recording were seen by one end only. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 20_000, 3_600_000})
+    void secondAttemptKeepsTheTimesOfTheFirst(long clockBehindMillis) throws Exception {
+        List<List<TraceFile>> files = readRepeatedExercise();
+        files.get(2).forEach(trace -> trace.head()
+                .put("wallMillis", trace.head().path("wallMillis").asLong() - clockBehindMillis));
+        assertThat(TraceMerger.mergeTraces(files).events())
+                .noneMatch(event -> event.at("/message/id").asLong() < 0)
+                .filteredOn(event -> event.path("kind").asText().equals("crashed"))
+                .extracting(event -> event.path("node") + " at "
+                        + Math.round(event.path("at").asLong() / 1e9))
+                .startsWith("3 at 22", "2 at 32", "1 at 34");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void deletedFirstAttemptOfOneNodeMovesNoClock(int index) throws Exception {
+        List<List<TraceFile>> files = new ArrayList<>(readRepeatedExercise());
+        files.set(index, files.get(index).subList(1, 2));
+        assertThat(TraceMerger.mergeTraces(files).head().path("skewMillis").asLong())
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "complete, unmatched",
+        "missing, untraced",
+        "gap, untraced",
+        "rotated, untraced",
+        "droppedAtEnd, untraced",
+        "endsEarly, untraced"
+    })
+    void messageIsLostOnlyIfTheReceiversTraceWouldShowIt(String receiver, String fate) throws IOException {
+        String connected = head(2, "b", 0) + event(0, 0, 2, labLink("up", 1));
+        String trace =
+                switch (receiver) {
+                    case "complete" -> connected + event(1, 900, 2, labLink("down", 1));
+                    case "gap" -> connected + "{\"lost\":1}\n" + event(2, 900, 2, labLink("down", 1));
+                    case "rotated" -> head(2, "b", 0) + event(7, 900, 2, labLink("down", 1));
+                    case "droppedAtEnd" -> connected + event(1, 501, 2, "\"kind\":\"timer\"") + "{\"lost\":1}\n";
+                    case "endsEarly" -> connected;
+                    default -> "";
+                };
+        TraceFile merged = merge(
+                head(1, "a", 0) + event(0, 0, 1, labLink("up", 2)) + event(1, 500, 1, sentMessage("X", 2)) + trace);
+        assertThat(merged.events())
+                .flatExtracting(event -> event.findValuesAsText("fate"))
+                .containsExactly(fate);
+        assertThat(exportMermaid(merged))
+                .contains(fate.equals("unmatched") ? "n1--xn2: X" : "sends X to n2, whose trace is missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"class:Ring, Ack, true", "process:ring, NACK, true", "class:Ring, Heartbeat, false", "bully, ACK, false"
+    })
+    void exportHidesOnlyTheHeartbeatsOfAUser(String algorithm, String type, boolean isShown) throws IOException {
+        String traces = head(1, "a", 0)
+                + event(0, 0, 1, STARTED)
+                + event(1, 1, 1, sentMessage("X", 2))
+                + head(2, "b", 0)
+                + event(0, 2, 2, receivedMessage("X", 1));
+        String diagram = exportMermaid(merge(traces.replace("bully", algorithm).replace("X", type)));
+        assertThat(diagram.contains("n1->>n2: " + type)).isEqualTo(isShown);
+    }
+
+    private static String exportMermaid(TraceFile trace) {
+        return new TraceExporter(TraceExporter.Format.MERMAID, 0, Long.MAX_VALUE, Set.of(), false).convert(trace);
     }
 }
