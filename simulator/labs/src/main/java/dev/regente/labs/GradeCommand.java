@@ -175,7 +175,8 @@ final class GradeCommand extends LabCommand.AbstractSubcommand {
         if (ToolProvider.getSystemJavaCompiler() == null && all.stream().noneMatch(GradeCommand::hasPython)) {
             throw new IllegalArgumentException(texts.format("needs-jdk", System.getProperty("java.home")));
         }
-        List<Submission> dated = applyLatePenalties(all, lateness, grades, export, texts);
+        List<Submission> dated =
+                Submission.withDistinctResultNames(applyLatePenalties(all, lateness, grades, export, texts));
         byte[] key = secret == null ? new byte[0] : Files.readAllBytes(secret);
         ResultCache results = new ResultCache(target.resolve("results"), tests, key, texts);
         Gradebook book = new Gradebook(target, tests, dated, texts, getErrorWriter());
@@ -289,7 +290,12 @@ final class GradeCommand extends LabCommand.AbstractSubcommand {
             }
         }
         if (filled != null) {
-            List<String> missing = filled.writeWithGrades(target.resolve(sheet.getFileName()), tests, grades);
+            // The copy must not take the name of another output, even on a file system that ignores letter case.
+            Path copy = target.resolve(sheet.getFileName()
+                    .toString()
+                    .replaceFirst("(?i)^(grades(?=\\.csv$)|feedback$|results$)", "$1-filled"));
+            List<String> missing = filled.writeWithGrades(copy, tests, grades);
+            out.println(texts.format("sheet-filled", copy));
             if (!missing.isEmpty()) {
                 out.println(texts.format("sheet-missing", sheet, String.join(", ", missing)));
             }
@@ -320,9 +326,13 @@ final class GradeCommand extends LabCommand.AbstractSubcommand {
         files.readAllStarters(tests.kernel()).forEach(similarity::exclude);
         List.of(programs).forEach(similarity::add);
         similarity.addPublishedSolutions();
-        for (SimilarityDetector.Pair pair : similarity.findSimilarPairs(minSimilarityPercent)) {
+        List<SimilarityDetector.Pair> pairs = similarity.findSimilarPairs(minSimilarityPercent);
+        for (SimilarityDetector.Pair pair : pairs) {
             String message = pair.second().published() ? "alike-published" : "alike";
             out.println(texts.format(message, pair.first().name(), pair.second().name(), pair.percent()));
+        }
+        if (!pairs.isEmpty()) {
+            out.println(texts.format("alike-caution"));
         }
     }
 }

@@ -20,6 +20,7 @@ import dev.regente.labs.node.NodeEventPrinter;
 import dev.regente.labs.node.NodeEventPrinter.ShownMessages;
 import dev.regente.labs.node.NodeTrace;
 import dev.regente.labs.node.RealNodeKernelAdapter;
+import dev.regente.labs.process.CpuTimeWatchdog;
 import dev.regente.labs.project.StudentProject;
 import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.text.LocalizedTexts;
@@ -66,6 +67,10 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
     private static final String CLUSTER = "lab";
     private static final long MIN_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_TIMEOUT_NANOS = TimeUnit.HOURS.toNanos(1);
+    /** Most labs assume that no message is lost, so a connection must survive the stalls of a busy machine. */
+    private static final long MIN_TOLERATED_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int MAX_HANDLER_CPU_SECONDS = 5;
     private static final int MAX_SALE_LENGTH = 200;
     /**
      * How long a node waits for its peers before it starts without them. This is long enough for a running peer to
@@ -164,7 +169,13 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
                                     lab.successorOnly() ? new SuccessorCheck().restrictToSuccessor(setting) : setting),
                     setting,
                     lab.successorOnly() ? 0 : WAIT_NANOS,
-                    notice -> printer.onNotice(notice, 0));
+                    notice -> printer.onNotice(notice, 0),
+                    CpuTimeWatchdog.startReporting(
+                            reason -> {
+                                trace.countUnfinishedEvent();
+                                printer.enqueueFailureLine(reason);
+                            },
+                            MAX_HANDLER_CPU_SECONDS));
             try (NodeStorage storage = NodeStorage.open(Optional.of(dataDirectory), CLUSTER, nodes.self())) {
                 KernelSetup<Object> setup = new KernelSetup<>(
                         "lab",
@@ -176,7 +187,7 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
                         printer,
                         null,
                         null);
-                MeshConfig network = createMeshConfig(lab, nodes, storage.identity());
+                MeshConfig network = createMeshConfig(lab, nodes, storage.identity(), setting.timeoutNanos());
                 NodeLoop loop = listen(network, setup, printer);
                 printer.enqueueLocalizedLine(
                         lab.successorOnly() ? "node-waits-ring" : "node-waits", Integer.toString(id), network.bind());
@@ -186,8 +197,10 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
                 Runnable closeTrace = trace::close;
                 // Ctrl-C is the usual end, and runs no finally block.
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                    printer.printTotals(out);
+                    kernel.stop();
+                    awaitCurrentEvent(loop);
                     closeTrace.run();
+                    printer.printTotals(out);
                 }));
                 loop.start(() -> {});
                 try {
@@ -204,6 +217,13 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
             }
         }
         return LabCommand.FAILED;
+    }
+
+    /** Lets a running handler finish, so that the trace has all messages that were sent. */
+    private static void awaitCurrentEvent(NodeLoop loop) {
+        loop.submit(() -> true)
+                .completeOnTimeout(Optional.empty(), MAX_HANDLER_CPU_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     private static NodeLoop listen(MeshConfig network, KernelSetup<Object> setup, NodeEventPrinter printer)
@@ -259,7 +279,7 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
      * Returns the network configuration. As in the library, connections to other machines require a key or
      * {@code --insecure}.
      */
-    private MeshConfig createMeshConfig(Lab lab, LabPeers nodes, long identity) {
+    private MeshConfig createMeshConfig(Lab lab, LabPeers nodes, long identity, long timeoutNanos) {
         Map<NodeId, Address> others = new TreeMap<>(nodes.addresses());
         Address own = others.remove(nodes.self());
         return new MeshConfig(
@@ -278,7 +298,7 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
                 List.of(),
                 insecure || key != null,
                 Optional.ofNullable(key).map(SharedKeyFile::new),
-                MeshConfig.Times.DEFAULT);
+                MeshConfig.Times.forRoundTrip(Math.max(timeoutNanos, MIN_TOLERATED_SILENCE_NANOS)));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.regente.labs;
 import dev.regente.labs.definition.Lab;
 import dev.regente.labs.judge.KernelFactory;
 import dev.regente.labs.judge.LabTestRunner;
+import dev.regente.labs.node.UnsendableMessageDetector;
 import dev.regente.labs.process.PythonKernelFactory;
 import dev.regente.labs.program.OutputCapture;
 import dev.regente.labs.program.ShortTimerDetector;
@@ -66,9 +67,10 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
     }
 
     private int runTests(Lab lab, StudentProject student, LocalizedTexts texts, PrintWriter out) throws IOException {
+        UnsendableMessageDetector messages = new UnsendableMessageDetector(student.codec());
         KernelFactory kernels = student.kernels() instanceof PythonKernelFactory
                 ? student.kernels()
-                : new ShortTimerDetector(new UnsavedStateDetector(student.kernels()));
+                : new ShortTimerDetector(new UnsavedStateDetector(student.kernels()), messages::check);
         LabTestRunner judge = new LabTestRunner(lab, kernels);
         if (seed != null) {
             return replayRun(lab.tests().get(Math.max(1, only) - 1), judge, texts, out);
@@ -85,6 +87,7 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
         }
         student.warnings().forEach(out::println);
         kernels.warnings(texts).forEach(out::println);
+        messages.warnings(texts).forEach(out::println);
         out.println(texts.format("total", points, maxPoints));
         return points == maxPoints ? LabCommand.PASSED : LabCommand.FAILED;
     }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -102,7 +103,7 @@ class GradeCommandIT {
                 .contains("Ring.java:1: illegal start of expression")
                 .contains("1005,Gil,0,")
                 .contains("System.identityHashCode");
-        assertThat(directory.resolve("out/Grades.csv"))
+        assertThat(directory.resolve("out/Grades-filled.csv"))
                 .content()
                 .contains("Participant 1001,Ana Souza,100,")
                 .contains("Participant 9,Leo,7,kept");
@@ -110,7 +111,9 @@ class GradeCommandIT {
                 .content()
                 .contains("regente lab test --test 1 --seed 1")
                 .contains("does the winner tell the others, and also publish LeaderChanged for itself?");
-        assertThat(out.toString()).contains("4 of 4 submissions are graded").contains("Ana Souza and");
+        assertThat(out.toString())
+                .contains("4 of 4 submissions are graded")
+                .contains("Ana Souza and", "resemble each other", "Grades-filled.csv");
     }
 
     /** A question to the teacher is no grade; what is known stays, and a second call grades only what is new. */
@@ -264,5 +267,21 @@ class GradeCommandIT {
         assertThat(run("new", lab, project.toString())).isEqualTo(2);
         assertThat(run("test", directory.toString())).isEqualTo(2);
         assertThat(err.toString()).contains("is not a project created by regente lab new");
+    }
+
+    @Test
+    void noTwoOutputsDifferOnlyInLetterCase() throws IOException {
+        addSubmission("ana lima.rar", "unreadable");
+        addSubmission("Ana_Lima.pdf", "unreadable");
+        grade(
+                "--sheet",
+                Files.writeString(directory.resolve("GRADES.CSV"), "Name,Grade\nLeo,\n")
+                        .toString());
+        try (Stream<Path> files = Files.walk(directory.resolve("out"))) {
+            assertThat(files.filter(Files::isRegularFile)
+                            .map(file -> file.toString().toLowerCase(Locale.ROOT)))
+                    .hasSize(4)
+                    .doesNotHaveDuplicates();
+        }
     }
 }

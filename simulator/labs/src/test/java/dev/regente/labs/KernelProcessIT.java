@@ -21,6 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -185,5 +188,27 @@ class KernelProcessIT {
                     .contains("IllegalStateException: ABCD at Ring");
         }
         assertThat(directory).isDirectoryNotContaining("glob:**.new");
+    }
+
+    @Test
+    void secondJvmGetsOnlyTheTimeThatIsLeft() throws Exception {
+        List<Long> limits = new ArrayList<>();
+        ScheduledExecutorService recorder = new ScheduledThreadPoolExecutor(0) {
+            @Override
+            public ScheduledFuture<?> schedule(Runnable kill, long delay, TimeUnit unit) {
+                limits.add(unit.toNanos(delay));
+                return timer.schedule(kill, delay, unit);
+            }
+        };
+        Lab lab = lab("ring", 1, false);
+        CompiledSubmission program =
+                Course.compile(List.of(Course.solution("ring")), "Ring", LocalizedTexts.forLanguage("en"));
+        KernelProcess process = new KernelProcess(program, sandbox, recorder, MAX_SECONDS);
+        for (int jvm = 0; jvm < 2; jvm++) {
+            try (process) {
+                process.beginRun(lab, lab.tests().get(0), 1);
+            }
+        }
+        assertThat(limits.get(1)).isLessThan(limits.get(0));
     }
 }

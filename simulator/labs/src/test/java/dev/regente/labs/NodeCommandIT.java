@@ -190,4 +190,62 @@ class NodeCommandIT {
             Thread.sleep(20);
         }
     }
+
+    @Test
+    void receivedIdsAndStringsAreTheSameObjectsAsInTheSimulator() throws Exception {
+        Path project = createProject("bully", "java", "Bully.java");
+        Files.writeString(
+                project.resolve("src/main/java/Bully.java"),
+                Course.solution("bully")
+                        .replace("public record Answer", """
+                    public record Hello(java.util.List<NodeId> ids, String text) implements Message {}
+                    public void linkUp(NodeId peer, Host<Message> current) {
+                        host.send(peer, new Hello(java.util.List.of(peer), "hello"));
+                    }
+                    public record Answer""")
+                        .replace("if (message instanceof Election)", """
+                    if (message instanceof Hello hello) {
+                        System.out.println("same: " + (hello.ids().get(0) == self && hello.text() == "hello"));
+                    } else if (message instanceof Election)"""));
+        String peers = LoopbackPorts.peers(2);
+        start(project, peers, 2);
+        start(project, peers, 1);
+        assertThat(await(1, said -> said.matches("(?s).*same: (true|false).*"))).contains("same: true");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "java, src/main/java/Bully.java, lead();, while (self != null) {}, Bully.java:",
+        "python, bully.py, self.lead(), while True: pass, 'bully.py, line '"
+    })
+    void handlerThatNeverReturnsIsReportedWithItsLine(
+            String language, String path, String call, String loop, String place) throws Exception {
+        Path project =
+                createProject("bully", language, Path.of(path).getFileName().toString());
+        String source = Files.readString(project.resolve(path));
+        Files.writeString(project.resolve(path), source.replace(call, loop));
+        start(project, LoopbackPorts.peers(1), 1);
+        assertThat(nodes.get(1).waitFor()).isEqualTo(LabCommand.FAILED);
+        long line = source.substring(0, source.indexOf(call)).lines().count();
+        assertThat(directory.resolve("1.log")).content().contains("not return", place + line);
+    }
+
+    /** An idle connection is probed after 11 s, and with the default timeout it is dropped 5 s later. */
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no SIGSTOP")
+    void pauseShorterThanTheTimeoutDropsNoConnection() throws Exception {
+        Path project = createProject("bully", "python", "bully.py");
+        String peers = LoopbackPorts.peers(2);
+        start(project, peers, 2, "--timeout=1h");
+        start(project, peers, 1, "--timeout=1h");
+        await(1, said -> said.contains("node 2 is connected"));
+        assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + nodes.get(2).pid())
+                        .start()
+                        .waitFor())
+                .isZero();
+        Thread.sleep(18_000);
+        assertThat(directory.resolve("1.log")).content().doesNotContain("disconnected");
+        kill(2);
+        await(1, said -> said.contains("node 2 is disconnected"));
+    }
 }

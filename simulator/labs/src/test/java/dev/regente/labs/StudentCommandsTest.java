@@ -93,4 +93,24 @@ class StudentCommandsTest {
         assertThat(run(new LabCommand(), "node", project.toString(), "--id=1", "--lang=en", option))
                 .contains(message);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            static final class Answer                    | ''                             | true
+            record Answer(Object id)                     | self                           | true
+            record Answer(java.util.Deque<NodeId> ids)   | new java.util.ArrayDeque<>()   | true
+            record Answer(java.util.List<NodeId> ids)    | setting.nodes()                | false
+            record Answer(NodeId[] ids, String text)     | new NodeId[] {self}, null      | false
+            """)
+    void messageThatCannotBeSentGetsAWarning(String declaration, String arguments, boolean warns) throws IOException {
+        run(new LabCommand(), "new", "bully", project.toString());
+        Files.writeString(
+                project.resolve("src/main/java/Bully.java"),
+                Course.solution("bully")
+                        .replace("record Answer()", declaration)
+                        .replace("new Answer()", "new Answer(" + arguments + ")"));
+        String said = runFirstTest("en");
+        assertThat(said).containsPattern("\\b([1-9][0-9]*) of \\1 ");
+        assertThat(said.contains("Bully.Answer cannot be sent")).as(said).isEqualTo(warns);
+    }
 }

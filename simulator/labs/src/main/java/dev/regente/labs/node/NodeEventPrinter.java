@@ -92,7 +92,7 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
         boolean isLiveness =
                 message instanceof CountedMessage counted && counted.purpose() == CountedMessage.Purpose.LIVENESS;
         if (shown == ShownMessages.ALL
-                || (shown == ShownMessages.WITHOUT_HEARTBEATS && !isLiveness && !MessageLabel.isRoutine(type))) {
+                || (shown == ShownMessages.WITHOUT_HEARTBEATS && !isLiveness && !MessageLabel.isHeartbeat(type))) {
             String text = Trace.content(type, message);
             if (peers.countsFromZero()) {
                 text = peers.labels().relabelText(MessageLabel.omitPlainNumbers(type, text));

@@ -1,11 +1,14 @@
 package dev.regente.labs.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.observe.TraceLog;
+import dev.regente.election.recording.JsonLine;
 import dev.regente.election.recording.RecordingKernel;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.trace.TraceRelabeler;
+import dev.regente.sim.view.TraceFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -15,6 +18,9 @@ public final class NodeTrace implements AutoCloseable {
     private static final int OLDER_FILES = 2;
 
     private final TraceLog log;
+    private String lastLine;
+    private long startNanos;
+    private int unfinishedEvents;
 
     /** Opens the file, or records nothing if it is null. */
     public NodeTrace(Path file, LocalizedTexts texts) {
@@ -41,11 +47,36 @@ public final class NodeTrace implements AutoCloseable {
                 kernel,
                 subject,
                 StudentMessageCodec::typeOf,
-                line -> log.accept(TraceRelabeler.relabel(line, peers.labels(), true)));
+                line -> write(TraceRelabeler.relabel(line, peers.labels(), true)));
     }
 
+    private synchronized void write(String line) {
+        if (lastLine == null) {
+            startNanos = System.nanoTime();
+        }
+        lastLine = line;
+        log.accept(line);
+    }
+
+    /** Leaves a gap for an event whose handler does not return, so that its message is not taken for lost. */
+    public synchronized void countUnfinishedEvent() {
+        unfinishedEvents++;
+    }
+
+    /** Records that the node stops, which no other trace shows if it is the last one, and closes the file. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        JsonNode last = lastLine == null ? null : TraceFile.parseLine(lastLine);
+        if (last != null && last.has("event")) {
+            log.accept(new JsonLine()
+                    .with("event", last.path("event").asLong() + unfinishedEvents + 1)
+                    .with("at", Math.max(last.path("at").asLong(), System.nanoTime() - startNanos))
+                    .with("node", last.path("node").asInt())
+                    .with("kind", "crashed")
+                    .with("what", "stops")
+                    .with("role", "down")
+                    .toString());
+        }
         if (log != null) {
             log.close();
         }

@@ -9,6 +9,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Value;
 import dev.regente.labs.judge.StudentException;
+import dev.regente.labs.process.CpuTimeWatchdog;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +51,12 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
     private final Setting setting;
     private final long waitNanos;
     private final Consumer<Notice> traffic;
+    private final CpuTimeWatchdog watchdog;
     private final Set<NodeId> connected = new TreeSet<>();
     private final List<Event<Object>> bufferedEvents = new ArrayList<>();
     private boolean kernelStarted;
     private boolean failed;
+    private volatile boolean stopped;
 
     /**
      * Creates the kernel of a node.
@@ -64,7 +67,9 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
      *     then have each connection and message twice
      */
     @SuppressWarnings("unchecked") // the kernel receives only messages that its own codec has decoded
-    public RealNodeKernelAdapter(Kernel<?> student, Setting setting, long waitNanos, Consumer<Notice> traffic) {
+    public RealNodeKernelAdapter(
+            Kernel<?> student, Setting setting, long waitNanos, Consumer<Notice> traffic, CpuTimeWatchdog watchdog) {
+        this.watchdog = watchdog;
         this.traffic = traffic;
         this.student = (Kernel<Object>) student;
         this.setting = setting;
@@ -100,8 +105,9 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
     }
 
     private void deliver(Event<Object> event, Host<Object> host) {
+        watchdog.beginStep();
         try {
-            if (!failed) {
+            if (!failed && !stopped) {
                 if (event instanceof Event.Received<Object> received) {
                     traffic.accept(new MessageSeen(received.from(), setting.self(), received.message()));
                 }
@@ -111,7 +117,14 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
             failed = true;
             StackTraceElement[] line = e.getStackTrace();
             host.publish(new Failed(e + (line.length == 0 ? "" : " at " + line[0])));
+        } finally {
+            watchdog.endStep();
         }
+    }
+
+    /** Passes no further events to the student's kernel, so that it does nothing after its trace has ended. Thread-safe. */
+    public void stop() {
+        stopped = true;
     }
 
     private static Restored splitByStore(Restored journal) {

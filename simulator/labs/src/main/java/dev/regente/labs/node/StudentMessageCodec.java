@@ -3,6 +3,7 @@ package dev.regente.labs.node;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.Value;
+import dev.regente.labs.program.KernelInputInterner;
 import dev.regente.sim.algorithm.paper.CountedMessage;
 import dev.regente.sim.process.JsonMessage;
 import dev.regente.sim.process.JsonValues;
@@ -21,8 +22,8 @@ public record StudentMessageCodec(Function<Value, Object> reader) implements Mes
     public static final StudentMessageCodec PYTHON = new StudentMessageCodec(JsonMessage::new);
 
     /** Returns the codec for a Java solution. When decoding, it instantiates only the given classes. */
-    public static StudentMessageCodec forJava(List<Class<?>> classes) {
-        RecordValueConverter records = new RecordValueConverter(classes);
+    public static StudentMessageCodec forJava(List<Class<?>> classes, KernelInputInterner interner) {
+        RecordValueConverter records = new RecordValueConverter(classes, interner::internField);
         return new StudentMessageCodec(value -> records.fromValue(value, Object.class));
     }
 

@@ -58,10 +58,10 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     /**
-     * Schedules the process to be killed after the given number of seconds of wall-clock time, and cancels any earlier
+     * Schedules the process to be killed after the given amount of wall-clock time, and cancels any earlier
      * such limit. The only purpose of this limit is to stop a process that hangs.
      */
-    void killAfter(long seconds, ScheduledExecutorService timer) {
+    void killAfter(long nanos, ScheduledExecutorService timer) {
         if (timeout != null) {
             timeout.cancel(false);
         }
@@ -70,8 +70,8 @@ public final class ChildJvm implements AutoCloseable {
                     timedOut = true;
                     process.destroyForcibly();
                 },
-                seconds,
-                TimeUnit.SECONDS);
+                nanos,
+                TimeUnit.NANOSECONDS);
     }
 
     /** Returns the channel to the child JVM, which uses that JVM's standard input and output. */

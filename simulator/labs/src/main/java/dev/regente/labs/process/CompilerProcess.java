@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Compiles submissions in a {@link ChildJvm}, so that a file that makes the compiler hang does not block the grading of
@@ -53,7 +54,7 @@ public final class CompilerProcess implements AutoCloseable {
             if (jvm == null) {
                 jvm = new ChildJvm(sandbox, CompilerMain.class);
             }
-            jvm.killAfter(maxSeconds, timer);
+            jvm.killAfter(TimeUnit.SECONDS.toNanos(maxSeconds), timer);
             GraderChannel wire = jvm.wire();
             wire.writeBoolean(texts.portuguese()).writeString(kernel).writeLong(sources.size());
             for (JavaSource source : sources) {

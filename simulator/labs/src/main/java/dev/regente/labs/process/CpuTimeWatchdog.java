@@ -7,49 +7,62 @@ import java.lang.management.ThreadMXBean;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
- * A watchdog that halts this JVM when one step, such as a call of the student's code, uses too much CPU time, and
- * reports the line that was running. It measures CPU time instead of elapsed time, so that the result is the same on a
+ * A watchdog that reports when one step, such as a call of the student's code, uses too much CPU time, with
+ * the line that was running. It measures CPU time instead of elapsed time, so that the result is the same on a
  * busy machine.
  */
-final class CpuTimeWatchdog extends TimerTask {
+public final class CpuTimeWatchdog extends TimerTask {
     /** The exit code of a JVM that this watchdog halted. */
     static final int EXCEEDED = 86;
 
     private static final long PERIOD_MILLIS = 500;
 
-    private final Thread worker = Thread.currentThread();
-    private final PrintStream report;
+    private volatile Thread worker;
+    private final Consumer<String> report;
     private final long maxSeconds;
     // Incremented at the start and at the end of each step, so the value is odd while a step is running.
     private volatile long step;
     private long seen;
     private long usedBefore;
 
-    private CpuTimeWatchdog(PrintStream report, long maxSeconds) {
+    private CpuTimeWatchdog(Consumer<String> report, long maxSeconds) {
         this.report = report;
         this.maxSeconds = maxSeconds;
     }
 
     /**
-     * Starts a watchdog for the current thread.
+     * Starts a watchdog that halts this JVM.
      *
      * @param report the stream that receives a one-line explanation before the JVM halts
      */
     static CpuTimeWatchdog start(PrintStream report, long maxSeconds) {
+        return startReporting(
+                reason -> {
+                    report.print(reason);
+                    report.flush();
+                    Runtime.getRuntime().halt(EXCEEDED);
+                },
+                maxSeconds);
+    }
+
+    /** Starts a watchdog that passes a one-line explanation to {@code report}, once and on its own thread. */
+    public static CpuTimeWatchdog startReporting(Consumer<String> report, long maxSeconds) {
         CpuTimeWatchdog limit = new CpuTimeWatchdog(report, maxSeconds);
         new Timer("limit", true).schedule(limit, PERIOD_MILLIS, PERIOD_MILLIS);
         return limit;
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // only the watched thread writes it
-    void beginStep() {
+    public void beginStep() {
+        worker = Thread.currentThread();
         step++;
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate")
-    void endStep() {
+    public void endStep() {
         step++;
     }
 
@@ -66,10 +79,9 @@ final class CpuTimeWatchdog extends TimerTask {
             usedBefore = used;
         } else if (used - usedBefore > TimeUnit.SECONDS.toNanos(maxSeconds)) {
             StackTraceElement[] line = StudentException.findStudentFrame(worker.getStackTrace());
-            report.print("the submitted code did not return within " + maxSeconds + " s of processor time"
+            report.accept("the submitted code did not return within " + maxSeconds + " s of processor time"
                     + (line.length == 0 ? "" : "; it is at " + line[0]));
-            report.flush();
-            Runtime.getRuntime().halt(EXCEEDED);
+            cancel();
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -36,7 +37,9 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
     private final CompiledSubmission program;
     private final Sandbox sandbox;
     private final ScheduledExecutorService timer;
-    private final long maxSeconds;
+    /** When the time of the whole submission is over, however many JVMs it has used. */
+    private final long deadlineNanos;
+
     private ChildJvm jvm;
     private GraderChannel wire;
     /** Whether the child JVM simulates the current run, so that this JVM only replays its effects. */
@@ -51,7 +54,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
         this.program = program;
         this.sandbox = sandbox;
         this.timer = timer;
-        this.maxSeconds = maxSeconds;
+        this.deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(maxSeconds);
     }
 
     /**
@@ -83,7 +86,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
         communicateWithChild(() -> {
             if (jvm == null) {
                 jvm = new ChildJvm(sandbox, KernelMain.class);
-                jvm.killAfter(maxSeconds, timer);
+                jvm.killAfter(deadlineNanos - System.nanoTime(), timer);
                 wire = jvm.wire();
                 Opcode.LOAD.write(wire).writeProgram(program);
             }

@@ -121,7 +121,7 @@ public record CompiledSubmission(String className, Map<String, byte[]> classes, 
      * JVM.
      */
     public KernelFactory createLocalFactory() {
-        return createLocalFactory(loadClasses());
+        return createLocalFactory(loadClasses(), new KernelInputInterner());
     }
 
     /** Loads the classes with a new class loader, without initializing them. */
@@ -142,11 +142,10 @@ public record CompiledSubmission(String className, Map<String, byte[]> classes, 
      * Returns a factory that creates the student's kernels in this JVM, from the classes that {@link #loadClasses} has
      * returned.
      */
-    public KernelFactory createLocalFactory(List<Class<?>> loaded) {
+    public KernelFactory createLocalFactory(List<Class<?>> loaded, KernelInputInterner interner) {
         try {
             Constructor<?> constructor =
                     findConstructor(Class.forName(className, true, loaded.get(0).getClassLoader()));
-            KernelInputInterner interner = new KernelInputInterner();
             return setting -> StudentKernel.create(constructor, setting, interner);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);

@@ -14,11 +14,19 @@ import java.util.concurrent.ConcurrentHashMap;
  * Interns the node ids and strings that are passed to a student's class, so that equal values are the same object. Some
  * students compare these values with {@code ==}. Without interning, such a solution could behave differently when the
  * simulator runs in this JVM than when it runs in the grader's JVM and the values are deserialized, as in a hidden
- * test.
+ * test, or over TCP.
  */
-final class KernelInputInterner {
+public final class KernelInputInterner {
     // This collection is used only for lookups, so its undefined order cannot affect results.
     private final Map<NodeId, NodeId> ids = new ConcurrentHashMap<>();
+
+    /** Interns a field of a decoded message if it is a node id or a string. */
+    public Object internField(Object field) {
+        if (field instanceof NodeId id) {
+            return intern(id);
+        }
+        return field instanceof String text ? text.intern() : field;
+    }
 
     private NodeId intern(NodeId id) {
         return id == null ? null : ids.computeIfAbsent(id, same -> NodeId.of(same.number()));

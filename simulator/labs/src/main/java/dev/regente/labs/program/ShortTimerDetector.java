@@ -14,6 +14,7 @@ import dev.regente.labs.text.PlainText;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Wraps a factory of Java kernels to warn of a timer that is so short that the student probably meant milliseconds. It
@@ -25,9 +26,16 @@ public final class ShortTimerDetector implements KernelFactory {
     private record Timer(String name, long nanos) {}
 
     private final KernelFactory kernels;
+    private final Consumer<Object> onSent;
     private volatile Timer first;
 
     public ShortTimerDetector(KernelFactory kernels) {
+        this(kernels, message -> {});
+    }
+
+    /** Creates a detector that also passes each message that a kernel sends to {@code onSent}. */
+    public ShortTimerDetector(KernelFactory kernels, Consumer<Object> onSent) {
+        this.onSent = onSent;
         this.kernels = kernels;
     }
 
@@ -98,6 +106,7 @@ public final class ShortTimerDetector implements KernelFactory {
         @Override
         public void send(NodeId to, M message) {
             host.send(to, message);
+            onSent.accept(message);
         }
 
         @Override

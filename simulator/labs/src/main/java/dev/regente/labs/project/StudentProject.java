@@ -7,6 +7,7 @@ import dev.regente.labs.judge.KernelFactory;
 import dev.regente.labs.node.StudentMessageCodec;
 import dev.regente.labs.process.PythonKernelFactory;
 import dev.regente.labs.program.CompiledSubmission;
+import dev.regente.labs.program.KernelInputInterner;
 import dev.regente.labs.source.PythonSubmission;
 import dev.regente.labs.source.SourceFileSelector;
 import dev.regente.labs.source.SubmissionSources;
@@ -52,8 +53,12 @@ public record StudentProject(Lab lab, KernelFactory kernels, StudentMessageCodec
                 lab.kernel(),
                 texts);
         List<Class<?>> classes = program.loadClasses();
+        KernelInputInterner interner = new KernelInputInterner();
         return new StudentProject(
-                lab, program.createLocalFactory(classes), StudentMessageCodec.forJava(classes), program.warnings());
+                lab,
+                program.createLocalFactory(classes, interner),
+                StudentMessageCodec.forJava(classes, interner),
+                program.warnings());
     }
 
     @Override

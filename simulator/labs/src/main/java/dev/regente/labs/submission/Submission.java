@@ -22,8 +22,9 @@ import java.util.stream.Stream;
  * @param files the folders, archives and single files that the student submitted
  * @param late whether the platform marked it as late, or it was submitted after the deadline
  * @param penalty the percentage of the points that is deducted for lateness
+ * @param resultBaseName the base name of this submission's result file and feedback page
  */
-public record Submission(String id, String name, List<Path> files, boolean late, int penalty) {
+public record Submission(String id, String name, List<Path> files, boolean late, int penalty, String resultBaseName) {
     /**
      * Matches Moodle's file names, such as "Ana Souza_1234567_assignsubmission_file_Ring.java", and its folder names,
      * which lack the trailing "_Ring.java".
@@ -40,6 +41,11 @@ public record Submission(String id, String name, List<Path> files, boolean late,
      */
     private static final Pattern HANDED_IN = Pattern.compile(
             "(?i)(.+?)(\\.java|\\.py|\\.tar)?\\.(java|py|txt|zip|rar|7z|tar|gz|tgz|jar|class|pdf|docx?|odt)");
+
+    /** Creates a submission whose result files are named after the student. */
+    public Submission(String id, String name, List<Path> files, boolean late, int penalty) {
+        this(id, name, files, late, penalty, (name + "-" + id).replaceAll("[^\\p{L}\\p{N}]+", "-"));
+    }
 
     /** The student to whom a file belongs, and whether the platform marked the file as late. */
     private record Owner(String id, String name, boolean late) {
@@ -113,7 +119,7 @@ public record Submission(String id, String name, List<Path> files, boolean late,
      */
     public Submission withLatePenalty(LatePolicy lateness, Instant time) {
         boolean isLate = late || lateness.isLate(time);
-        return new Submission(id, name, files, isLate, isLate ? lateness.computePenalty(time) : 0);
+        return new Submission(id, name, files, isLate, isLate ? lateness.computePenalty(time) : 0, resultBaseName);
     }
 
     /**
@@ -146,9 +152,16 @@ public record Submission(String id, String name, List<Path> files, boolean late,
         return found;
     }
 
-    /** Returns the base name of this submission's result file and feedback page. */
-    public String resultBaseName() {
-        return (name + "-" + id).replaceAll("[^\\p{L}\\p{N}]+", "-");
+    /** Numbers the result files whose names would otherwise be equal on a file system that ignores letter case. */
+    public static List<Submission> withDistinctResultNames(List<Submission> all) {
+        Map<String, Integer> uses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        List<Submission> distinct = new ArrayList<>();
+        for (Submission each : all) {
+            int use = uses.merge(each.resultBaseName, 1, Integer::sum);
+            String baseName = each.resultBaseName + (use == 1 ? "" : "_" + use);
+            distinct.add(new Submission(each.id, each.name, each.files, each.late, each.penalty, baseName));
+        }
+        return distinct;
     }
 
     /** Returns the modification time of the newest file. */
