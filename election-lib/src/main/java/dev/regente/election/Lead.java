@@ -199,7 +199,7 @@ public final class Lead {
             throw new IllegalStateException("onStop needs a running whileLeader task: call it there, or use onRevoked");
         }
         // The same hook may be added twice, and each handle must remove only its own entry.
-        AutoCloseable entry = hook::close;
+        AutoCloseable entry = () -> hook.close();
         if (!signal.add(entry)) {
             Thread.interrupted();
             InterruptedException stopped = new InterruptedException("the leader's task has been asked to stop");

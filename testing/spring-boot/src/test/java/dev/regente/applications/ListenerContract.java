@@ -134,11 +134,15 @@ abstract class ListenerContract {
         assertThat(lines).noneMatch(line -> line.contains("not one annotated method"));
     }
 
+    int refusalsBeyondRetries() {
+        return 12;
+    }
+
     /** Refuses the first message more often than the application's retries allow. */
     void checkRefusedMessageIsKept(List<Class<?>> beans, String... properties) throws Exception {
         AtomicInteger refusals = new AtomicInteger();
         journal.action = message -> {
-            if (message.equals("1") && refusals.incrementAndGet() <= 12) {
+            if (message.equals("1") && refusals.incrementAndGet() <= refusalsBeyondRetries()) {
                 throw new NotLeaderException("this instance does not lead");
             } else if (message.equals("bad")) {
                 throw new IllegalArgumentException("this order cannot be handled");

@@ -88,6 +88,14 @@ final class RabbitMq implements Broker {
         }
     }
 
+    void replaceWithQuorumQueue(String queue, int deliveryLimit) throws Exception {
+        delete(queue);
+        Map<String, Object> arguments = Map.of("x-queue-type", "quorum", "x-delivery-limit", deliveryLimit);
+        try (Connection connection = connect()) {
+            connection.createChannel().queueDeclare(queue, true, false, false, arguments);
+        }
+    }
+
     void delete(String queue) throws Exception {
         try (Connection connection = connect()) {
             connection.createChannel().queueDelete(queue);

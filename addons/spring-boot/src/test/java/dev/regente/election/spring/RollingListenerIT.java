@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.LeaderElection;
 import dev.regente.election.NotLeaderException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,6 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.broker.BrokerService;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -139,16 +142,17 @@ class RollingListenerIT {
         }
     }
 
-    /** The broker would make a dead letter of the message after its second delivery. */
-    @Test
-    void messageThatAFenceRefusesWaitsForTheNextLeader() throws Exception {
+    /** The broker would make a dead letter of the message after one more delivery. */
+    @ParameterizedTest
+    @CsvSource({"1, 0", "3, 15"})
+    void messageThatAFenceRefusesWaitsForTheNextLeader(int attempts, int pausedSeconds) throws Exception {
         BrokerService broker = new BrokerService();
         broker.setPersistent(false);
         broker.setUseJmx(false);
         broker.setUseShutdownHook(false);
         broker.start();
-        String address =
-                "vm://localhost?create=false&jms.redeliveryPolicy.maximumRedeliveries=1&jms.redeliveryPolicy.initialRedeliveryDelay=0";
+        String address = "vm://localhost?create=false&jms.redeliveryPolicy.maximumRedeliveries=" + attempts
+                + "&jms.redeliveryPolicy.initialRedeliveryDelay=0";
         try (Instances instances = new Instances()) {
             JmsTemplate queue = new JmsTemplate(new ActiveMQConnectionFactory(address));
             var leader = instances.start(
@@ -158,11 +162,13 @@ class RollingListenerIT {
                     "regente.lease=2m",
                     "broker=" + address);
             List<String> deliveries = leader.getBean(RefusedOrders.class).deliveries;
+            long began = System.nanoTime();
             queue.convertAndSend("orders", "1");
-            await(() -> !deliveries.isEmpty());
+            await(() -> deliveries.size() >= attempts);
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofSeconds(pausedSeconds));
             Thread.sleep(300);
             leader.close();
-            assertThat(deliveries).containsExactly("1");
+            assertThat(deliveries).hasSize(attempts).containsOnly("1");
             assertThat(queue.receiveAndConvert("orders")).isEqualTo("1");
         } finally {
             broker.stop();

@@ -147,7 +147,16 @@ public final class ListenerContainerAdapter implements SmartLifecycle, Applicati
     @Override
     public void start() {
         fatalError.set(null);
+        if (isDirect() && ListenerMethod.readField(container, "taskScheduler") == null) {
+            // In Spring AMQP 3.2, stop(Runnable) discards the container's own scheduler, and start() creates no new
+            // one.
+            invokeIfPresent(container, "doInitialize");
+        }
         container.start();
+    }
+
+    private boolean isDirect() {
+        return container.getClass().getSimpleName().equals("DirectMessageListenerContainer");
     }
 
     @Override
@@ -166,9 +175,8 @@ public final class ListenerContainerAdapter implements SmartLifecycle, Applicati
             container.stop(() -> runWhenIdle(onEnd));
             // RabbitMQ's direct container also never calls back if it is stopped before its first consumer runs. Only
             // its field "started" reveals that case.
-            boolean isDirect = container.getClass().getSimpleName().equals("DirectMessageListenerContainer");
             DirectFieldAccessor fields = new DirectFieldAccessor(container);
-            if (isDirect
+            if (isDirect()
                     && fields.isReadableProperty("started")
                     && Boolean.FALSE.equals(fields.getPropertyValue("started"))) {
                 onEnd.run();

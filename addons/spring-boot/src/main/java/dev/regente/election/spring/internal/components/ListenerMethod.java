@@ -27,6 +27,8 @@ record ListenerMethod(String id, Object container, @Nullable Object adapter) {
             "FilteringMessageListenerAdapter",
             "FilteringBatchMessageListenerAdapter");
 
+    private static final Set<String> HANDLING_METHODS = Set.of("invoke", "onMessage");
+
     static ListenerMethod of(String id, Object container) {
         Object properties = invokeIfPresent(container, "getContainerProperties");
         Object listener = invokeIfPresent(properties == null ? container : properties, "getMessageListener");
@@ -48,14 +50,25 @@ record ListenerMethod(String id, Object container, @Nullable Object adapter) {
         return readField(adapter, "handlerAdapter") == null ? "handlerMethod" : "handlerAdapter";
     }
 
-    /** Lets a refusal bypass the annotation's {@code errorHandler}, and logs one that the method catches itself. */
-    void interceptRefusals() {
+    /**
+     * Lets a refusal bypass the annotation's {@code errorHandler}, and logs one that the method catches itself.
+     *
+     * @param onHandled is called when the method has handled a message
+     */
+    void interceptRefusals(Runnable onHandled) {
+        MethodInterceptor watcher = call -> {
+            Object result = logCaughtRefusal(call);
+            if (HANDLING_METHODS.contains(call.getMethod().getName())) {
+                onHandled.run();
+            }
+            return result;
+        };
         if (invokeIfPresent(container, "getSessionAcknowledgeMode") != null) {
             // JMS has no such error handler, and its handler method has final methods, which a proxy cannot pass on.
-            intercept(container, "messageListener", false, this::logCaughtRefusal);
+            intercept(container, "messageListener", false, watcher);
         } else if (adapter != null
                 && adapter.getClass().getName().matches("org\\.springframework\\.(kafka|amqp|rabbit)\\..*")) {
-            intercept(adapter, handlerField(), true, this::logCaughtRefusal);
+            intercept(adapter, handlerField(), true, watcher);
             intercept(adapter, "errorHandler", false, handling -> {
                 for (Object argument : handling.getArguments()) {
                     if (isFencingRefusal(argument)) {

@@ -7,17 +7,16 @@ import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.spring.LeaderOnly;
 import dev.regente.election.spring.internal.fence.FenceRefusals;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeanUtils;
@@ -36,11 +35,6 @@ import org.springframework.util.backoff.FixedBackOff;
 final class MessageRequeuing {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
     private static final long POLL_MILLIS = 100;
-    /**
-     * The longest time for which a consumer pauses after a fencing check has refused its handler. The pause normally
-     * ends much earlier, because the container is stopped soon after this instance has lost the leadership.
-     */
-    private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final String KAFKA = "org.springframework.kafka.listener.";
     private static final String AUTO_COMMIT = "enable.auto.commit";
@@ -65,15 +59,16 @@ final class MessageRequeuing {
                     id,
                     String.join("; ", untested));
         }
-        listener.interceptRefusals();
+        RefusalPauses pauses = new RefusalPauses(id, container);
+        listener.interceptRefusals(pauses::reset);
         if (invokeIfPresent(container, "getAdviceChain") != null) {
-            configureRabbit(id, container);
+            configureRabbit(id, container, pauses);
         } else if (invokeIfPresent(container, "getShareConsumerRecordRecoverer") != null) {
-            configureKafkaShare(id, container);
+            configureKafkaShare(id, container, pauses);
         } else if (ClassUtils.hasAtLeastOneMethodWithName(container.getClass(), "setCommonErrorHandler")) {
             configureKafka(id, container);
         } else if (invokeIfPresent(container, "getSessionAcknowledgeMode") != null) {
-            configureJms(id, container);
+            configureJms(id, container, pauses);
         } else {
             warn(
                     id,
@@ -87,14 +82,19 @@ final class MessageRequeuing {
     }
 
     /**
-     * Makes a RabbitMQ container requeue the message after a fencing refusal. The application's advice (its
+     * Makes a RabbitMQ container hold a refused message and try it again, because a quorum queue discards a message
+     * after 20 returns. The message is requeued when the container stops. The application's advice (its
      * interceptors around the handler) must not see the exception, or it would retry and then reject or republish the
-     * message. So an inner interceptor catches the exception, and an outer interceptor then requests the requeuing.
+     * message. So an inner interceptor catches the exception, and an outer interceptor then acts on it.
      */
-    private static void configureRabbit(String id, SmartLifecycle container) {
+    private static void configureRabbit(String id, SmartLifecycle container, RefusalPauses pauses) {
         if (isConstant(invokeIfPresent(container, "getAcknowledgeMode"), "NONE")) {
             warn(id, "its acknowledge mode is NONE. Use AUTO");
         }
+        // A retry would repeat what the handler has done in the container's transaction, or has told the broker itself.
+        boolean mayRetry = !Boolean.TRUE.equals(invokeIfPresent(container, "isChannelTransacted"))
+                && invokeIfPresent(container, "getTransactionManager") == null
+                && !isConstant(invokeIfPresent(container, "getAcknowledgeMode"), "MANUAL");
         @SuppressWarnings("ThreadLocalUsage") // removed after each delivery
         ThreadLocal<Throwable> refusal = new ThreadLocal<>();
         MethodInterceptor innermost = delivery -> {
@@ -110,15 +110,23 @@ final class MessageRequeuing {
         };
         MethodInterceptor outermost = delivery -> {
             try {
-                Object result = delivery.proceed();
-                if (refusal.get() != null) {
-                    throw (Throwable) instantiate(
-                            container,
-                            "org.springframework.amqp.ImmediateRequeueAmqpException",
-                            Throwable.class,
-                            refusal.get());
+                int retry = 0;
+                do {
+                    refusal.remove();
+                    Object result =
+                            ((ProxyMethodInvocation) delivery).invocableClone().proceed();
+                    if (refusal.get() == null) {
+                        return result;
+                    }
+                } while (mayRetry && pauses.pauseBeforeRetry(++retry, refusal.get()));
+                if (!mayRetry) {
+                    pauses.pauseBeforeRedelivery();
                 }
-                return result;
+                throw (Throwable) instantiate(
+                        container,
+                        "org.springframework.amqp.ImmediateRequeueAmqpException",
+                        Throwable.class,
+                        refusal.get());
             } finally {
                 refusal.remove();
             }
@@ -208,7 +216,7 @@ final class MessageRequeuing {
     }
 
     /** Makes a Kafka share consumer release a refused record for another delivery, instead of rejecting it for good. */
-    private static void configureKafkaShare(String id, SmartLifecycle container) {
+    private static void configureKafkaShare(String id, SmartLifecycle container, RefusalPauses pauses) {
         Object properties = invokeIfPresent(container, "getContainerProperties");
         if (isConstant(invokeIfPresent(properties, "getShareAckMode"), "IMPLICIT")) {
             warn(id, "its ShareAckMode is IMPLICIT. Use EXPLICIT");
@@ -222,7 +230,7 @@ final class MessageRequeuing {
                 .orElseThrow();
         MethodInterceptor recoverer = recovery -> {
             if (Stream.of(recovery.getArguments()).anyMatch(FenceRefusals::isFencingRefusal)) {
-                pauseUntilStopped(id, container);
+                pauses.pauseBeforeRedelivery();
                 return release;
             }
             return AopUtils.invokeJoinpointUsingReflection(usual, recovery.getMethod(), recovery.getArguments());
@@ -233,25 +241,7 @@ final class MessageRequeuing {
                 implement(container, "ShareConsumerRecordRecoverer", recoverer));
     }
 
-    /**
-     * Pauses a consumer after a fencing refusal until its container has stopped. Otherwise it would receive the same
-     * message again and again, and each redelivery counts towards the broker's limit for that message.
-     */
-    private static void pauseUntilStopped(String id, SmartLifecycle container) {
-        long began = System.nanoTime();
-        while (container.isRunning()) {
-            if (LeaderOnlyComponent.hasElapsed(PAUSE, began)) {
-                warn(
-                        id,
-                        "it still runs after a refusal, and the broker limits the deliveries of a message. Check that the"
-                                + " fence belongs to the application's election");
-                return;
-            }
-            LockSupport.parkNanos(Duration.ofMillis(POLL_MILLIS).toNanos());
-        }
-    }
-
-    private static void configureJms(String id, SmartLifecycle container) {
+    private static void configureJms(String id, SmartLifecycle container, RefusalPauses pauses) {
         ErrorHandler applicationHandler = (ErrorHandler) invokeIfPresent(container, "getErrorHandler");
         boolean redelivers = Boolean.TRUE.equals(invokeIfPresent(container, "isSessionTransacted"))
                 || invokeIfPresent(container, "getTransactionManager") != null
@@ -261,7 +251,7 @@ final class MessageRequeuing {
         }
         invokeIfPresent(container, "setErrorHandler", (ErrorHandler) failure -> {
             if (isFencingRefusal(failure) && redelivers) {
-                pauseUntilStopped(id, container);
+                pauses.pauseBeforeRedelivery();
             } else if (isFencingRefusal(failure)) {
                 LOG.error(
                         "the listener '{}' has lost a message: this instance is no longer the leader, so the"

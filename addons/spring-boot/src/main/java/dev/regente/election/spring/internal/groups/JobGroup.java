@@ -76,10 +76,17 @@ public final class JobGroup implements PausableWork {
     @Override
     public Optional<String> awaitEnd(Thread requester, BooleanSupplier leads) {
         List<String> names = awaitRunningWork(stopTimeout, requester, leads);
-        return names.isEmpty() || !leads.getAsBoolean()
-                ? Optional.empty()
-                : Optional.of("this work is still running after " + stopTimeout.toSeconds() + " s: " + names
-                        + ". To wait longer, raise regente.stop-timeout");
+        if (names.isEmpty() || !leads.getAsBoolean()) {
+            return Optional.empty();
+        }
+        work.markOverdue(requester);
+        return Optional.of("this work is still running after " + stopTimeout.toSeconds() + " s: " + names
+                + ". To wait longer, raise regente.stop-timeout");
+    }
+
+    @Override
+    public boolean watchOverdueWork(Runnable onEnd) {
+        return work.watchOverdueWork(onEnd);
     }
 
     @Override

@@ -26,7 +26,10 @@ public final class RunningWork {
     /** The leadership that this node is giving up, or null. */
     private @Nullable Lead endingLead;
 
-    private record Work(String name, Thread thread) {}
+    private @Nullable Runnable onOverdueWorkEnded;
+
+    /** @param isOverdue whether the work has outlasted the wait of a transfer */
+    private record Work(String name, Thread thread, boolean isOverdue) {}
 
     /**
      * Records that the current thread begins the named work, and returns true. Returns false and records nothing if new
@@ -37,12 +40,38 @@ public final class RunningWork {
         if (isPaused() && !hasWorkOnCurrentThread()) {
             return false;
         }
-        works.add(new Work(name, Thread.currentThread()));
+        works.add(new Work(name, Thread.currentThread(), false));
         return true;
     }
 
     /** Unregisters the innermost work of this thread. */
-    public synchronized void endWork() {
+    public void endWork() {
+        Runnable onEnd = null;
+        synchronized (this) {
+            removeInnermostWork();
+            if (works.stream().noneMatch(Work::isOverdue)) {
+                onEnd = onOverdueWorkEnded;
+                onOverdueWorkEnded = null;
+            }
+        }
+        if (onEnd != null) {
+            onEnd.run();
+        }
+    }
+
+    /** Records that all running work but that of {@code requester} has outlasted a wait. */
+    synchronized void markOverdue(Thread requester) {
+        works.replaceAll(work -> work.thread() == requester ? work : new Work(work.name(), work.thread(), true));
+    }
+
+    /** See {@link dev.regente.election.PausableWork#watchOverdueWork}. */
+    synchronized boolean watchOverdueWork(Runnable onEnd) {
+        boolean runs = works.stream().anyMatch(Work::isOverdue);
+        onOverdueWorkEnded = runs ? onEnd : null;
+        return runs;
+    }
+
+    private void removeInnermostWork() {
         for (int i = works.size() - 1; i >= 0; i--) {
             if (works.get(i).thread() == Thread.currentThread()) {
                 works.remove(i);

@@ -13,8 +13,8 @@ import org.springframework.scheduling.support.PeriodicTrigger;
 
 /**
  * A periodic task that belongs to one scheduled leader-only method. It catches up scheduled runs that were missed or
- * have failed, and repeats calls that could not start because another run was in progress. It runs on the same
- * scheduler as the method.
+ * have failed, and repeats calls that could not start because another run was in progress or this instance did not lead
+ * yet. It runs on the same scheduler as the method.
  *
  * <p>It is scheduled with a trigger instead of a fixed delay. A scheduler with virtual threads runs all fixed-delay
  * tasks on one thread, so a long run would block the others.

@@ -80,6 +80,10 @@ public final class JobFactory {
                     && (schedule.hasOtherSchedules() || !schedule.slots().isEmpty());
             method.setGroup(groups.getOrCreate(group == null ? "" : group, isScheduled));
             setSilenceLimit(method, method.longRuns()::setLimit);
+            schedule.fixedDelays().stream()
+                    .min(Duration::compareTo)
+                    .map(FirstRun::new)
+                    .ifPresent(method::setFirstRun);
             if (method.annotation().exactlyOnce() && schedule.hasOtherSchedules()) {
                 throw ExactlyOnceJobFactory.createNoFixedScheduleException(method.name());
             } else if (schedule.slots().isEmpty()) {

@@ -186,16 +186,24 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         method.setReporter(new SpringRunReporter(method, registrar, this::findSpringTasks));
         if (method.job() != null) {
             method.setCatchUpTask(new CatchUpTask(method, () -> catchUp(method)).schedule(registrar));
-        } else if (method.exclusiveCalls() != null) {
+        } else if (method.exclusiveCalls() != null || method.firstRun() != null) {
             method.setCatchUpTask(new CatchUpTask(method, () -> retrySkippedCall(method)).schedule(registrar));
         }
     }
 
     private void retrySkippedCall(LeaderOnlyMethod method) {
-        method.exclusiveCalls().lookForTableOnce();
-        if (method.exclusiveCalls().needsRetry()
-                && !findGroup(method).runningWork().isPaused()) {
+        ExclusiveCallRunner exclusive = method.exclusiveCalls();
+        if (exclusive != null) {
+            exclusive.lookForTableOnce();
+        }
+        LeaderElection election = findGroup(method).election();
+        if (election == null || findGroup(method).runningWork().isPaused()) {
+            return;
+        }
+        if (exclusive != null && exclusive.needsRetry()) {
             method.retrySchedulerCall();
+        } else if (method.firstRun() != null) {
+            method.firstRun().runIfDue(election, System.nanoTime(), method::retrySchedulerCall);
         }
     }
 
@@ -253,10 +261,25 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
             runForScheduler(method);
             return null;
         }
+        FirstRun firstRun = method != null && method.isCalledByScheduler() ? method.firstRun() : null;
+        if (firstRun == null) {
+            runOrSkip(method, invocation, work);
+        } else if (firstRun.tryBeginSchedulerCall()) {
+            try {
+                runOrSkip(method, invocation, work);
+            } finally {
+                firstRun.endSchedulerCall();
+            }
+        }
+        return null;
+    }
+
+    private void runOrSkip(@Nullable LeaderOnlyMethod method, MethodInvocation invocation, RunningWork work)
+            throws Throwable {
         String name = method == null ? LeaderOnlyMethod.defaultName(invocation.getMethod()) : method.name();
         if (!work.tryBeginWork(name)) {
             LOG.info("{} is skipped, because this node is about to give up leadership", name);
-            return null;
+            return;
         }
         Instant slot = CurrentSlot.get().orElse(null);
         if (method != null) {
@@ -284,7 +307,6 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
             CurrentJobContext.setSlot(slot);
             work.endWork();
         }
-        return null;
     }
 
     /** Warns if a call was skipped while there is no leader, because then no node does its work. */

@@ -77,6 +77,7 @@ public final class LeaderOnlyMethod {
     private volatile @Nullable JobGroup group;
     private volatile @Nullable ScheduledJob job;
     private volatile @Nullable ExclusiveCallRunner exclusiveCalls;
+    private volatile @Nullable FirstRun firstRun;
     private volatile @Nullable ScheduledTask pollTask;
 
     public LeaderOnlyMethod(Object proxy, Object target, String beanName, Method method, LeaderOnly annotation) {
@@ -164,6 +165,16 @@ public final class LeaderOnlyMethod {
     @Nullable
     ExclusiveCallRunner exclusiveCalls() {
         return exclusiveCalls;
+    }
+
+    /** Returns null unless the method has a {@code fixedDelay}. */
+    @Nullable
+    FirstRun firstRun() {
+        return firstRun;
+    }
+
+    void setFirstRun(FirstRun run) {
+        firstRun = run;
     }
 
     LongRunWatch longRuns() {
@@ -271,7 +282,7 @@ public final class LeaderOnlyMethod {
         }
     }
 
-    /** Repeats a call from the scheduler that found another run in progress. */
+    /** Repeats a call from the scheduler that was skipped, or found another run in progress. */
     void retrySchedulerCall() {
         CALLED_AGAIN.set(this);
         try {
@@ -286,6 +297,9 @@ public final class LeaderOnlyMethod {
      * result is also reported to Spring, which records only the calls of its own scheduler.
      */
     void runWithoutSlot(MethodInvocation call) throws Throwable {
+        if (firstRun != null) {
+            firstRun.markRun();
+        }
         SpringRunReporter spring = reports;
         if (spring == null || CALLED_AGAIN.get() != this) {
             call.proceed();

@@ -1,0 +1,54 @@
+package dev.regente.election.spring.internal.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.testing.FakeElection;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each step takes an hour. "call" and "return" are those of the scheduler. */
+class FirstRunTest {
+    private final FirstRun first = new FirstRun(Duration.ofHours(3));
+    private final FakeElection election = FakeElection.withoutLeader();
+    private int runs;
+
+    @ParameterizedTest
+    @CsvSource({
+        "call return lead wait wait, 1",
+        "call return wait wait wait wait lead, 1",
+        "call return lead follow call return lead, 1",
+        "call return follow wait lead, 1",
+        "call return follow wait wait lead, 0",
+        "call return follow wait wait call return lead, 0",
+        "follow wait wait wait call return lead, 1",
+        "lead wait wait, 0",
+        "lead call wait, 0",
+        "lead call run return wait, 0",
+        "call return wait, 0"
+    })
+    void skippedMethodRunsOnceOnTheLeader(String steps, int expectedRuns) {
+        long now = 0;
+        for (String step : steps.split(" ", -1)) {
+            switch (step) {
+                case "call" -> assertThat(first.tryBeginSchedulerCall()).isTrue();
+                case "return" -> first.endSchedulerCall();
+                case "run" -> first.markRun();
+                case "lead" -> election.lead(election.leadership().term() + 1);
+                case "follow" -> election.follow(2);
+                default -> assertThat(step).isEqualTo("wait");
+            }
+            now += Duration.ofHours(1).toNanos();
+            first.runIfDue(election, now, this::run);
+        }
+        assertThat(runs).isEqualTo(expectedRuns);
+    }
+
+    private void run() {
+        runs++;
+        first.markRun();
+        var scheduler = CompletableFuture.supplyAsync(first::tryBeginSchedulerCall, call -> new Thread(call).start());
+        assertThat(scheduler.join()).as("the scheduler's call overlaps").isFalse();
+    }
+}
