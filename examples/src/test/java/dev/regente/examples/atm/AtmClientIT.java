@@ -251,9 +251,10 @@ class AtmClientIT {
     @Test
     void invalidAddressIsReportedInOneLine() {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        assertThat(run(new AtmClientCommand(), errors, "--servers", "nowhere")).isEqualTo(2);
+        assertThat(run(new AtmClientCommand(), errors, "--servers", "nowhere:x"))
+                .isEqualTo(2);
         assertThat(errors.toString(StandardCharsets.UTF_8))
-                .isEqualTo("client: 'nowhere' is not an address like 127.0.0.1:50000" + System.lineSeparator());
+                .isEqualTo("client: 'nowhere:x' is not an address like 127.0.0.1:50000" + System.lineSeparator());
     }
 
     @Test

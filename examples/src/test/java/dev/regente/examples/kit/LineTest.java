@@ -75,8 +75,13 @@ class LineTest {
 
     @Test
     void invalidAddressIsRejected() {
-        assertThat(HostPort.parseAll("127.0.0.1:50000,[::1]:1"))
+        assertThat(HostPort.parseAll("127.0.0.1:50000,[::1]:1", 7))
                 .containsExactly(new HostPort("127.0.0.1", 50_000), new HostPort("[::1]", 1));
+        assertThat(HostPort.parseAll("127.0.0.1, localhost,[::1]", 7))
+                .hasToString("[127.0.0.1:7, localhost:7, [::1]:7]");
+        for (String wrong : List.of("", "host:", "8080")) {
+            assertThatThrownBy(() -> HostPort.parseAll(wrong, 7)).hasMessageEndingWith("like 127.0.0.1:7");
+        }
         for (String wrong : List.of("", "host", "host:", ":1", "host:0", "host:65536", "host:x", "host:-1")) {
             assertThatThrownBy(() -> HostPort.parse(wrong)).as(wrong).isInstanceOf(IllegalArgumentException.class);
         }

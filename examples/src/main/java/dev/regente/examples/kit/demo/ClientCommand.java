@@ -89,7 +89,7 @@ public abstract class ClientCommand implements Callable<Integer> {
                 ? IntStream.range(0, DEFAULT_NODES)
                         .mapToObj(i -> new HostPort("127.0.0.1", defaultPort() + i))
                         .toList()
-                : HostPort.parseAll(servers);
+                : HostPort.parseAll(servers, defaultPort());
         try (ClusterClient clusterClient = createClient(nodes, terminalDialog)) {
             runMenusWith(terminalDialog, clusterClient);
         } catch (TerminalDialog.EndOfInput e) {
