@@ -17,6 +17,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds the sales of a file that the servers have already recorded. The date, store, seller and amount of a sale are
@@ -24,7 +27,8 @@ import java.util.UUID;
  * is <em>similar</em> if only their content matches, as happens when a file is exported again in another order or
  * format.
  *
- * <p>A line with a {@linkplain SaleRow#deviceDate device date} has two contents, and matches a sale of either date.
+ * <p>A line with {@linkplain SaleRow#otherDates other dates} is called <em>shifted</em>, and has a content for each
+ * date. Its id is sought on all of them.
  *
  * <p>First pass every sale of the file to {@link #add}, then call {@link #compareWithRecordedSales}, and finally call
  * {@link #selectSaleToRecord} for each line.
@@ -44,6 +48,7 @@ public final class DuplicateFinder {
 
     private final LocalDate today;
     private final boolean manager;
+    private final Consumer<FileSummary.Note> notes;
     private final HashedTextList contents = new HashedTextList();
     private final HashedTextList ids = new HashedTextList();
     private final CellValueCache<LocalDate> days = new CellValueCache<>(LocalDate::parse);
@@ -77,34 +82,38 @@ public final class DuplicateFinder {
      */
     private String conflictingId;
 
-    /** The largest number of days between the two dates of a line. */
+    /** The largest number of days by which a line is shifted. */
     private long maxShiftDays;
 
-    /** For each id, the index of its recorded sale's content, or -1. Null if no line has two dates. */
+    /** For each id, the index of its recorded sale's content, or -1. Null if no line is shifted. */
     private int[] recordedContents;
 
-    /** The numbers of the lines with two dates that are similar to a recorded sale. */
+    /** The numbers of the shifted lines that are similar to a recorded sale. */
     private final BitSet similarLines = new BitSet();
 
-    /** A line with two dates whose id is not recorded, with the indexes of its contents on both dates. */
-    private record ShiftedLine(int number, long earlierDay, int earlier, int later, boolean wasVoided) {}
+    /** A shifted line whose id is not recorded, with the index of its own content, and those of all its dates in order. */
+    private record ShiftedLine(
+            int number, LocalDate lastDay, int ownContent, List<Integer> allContents, boolean wasVoided) {}
 
+    private int lineCount;
     private int sameCount;
     private int similarCount;
     private int voidedCount;
     private int changedCount;
 
-    DuplicateFinder(LocalDate today, boolean manager) {
+    DuplicateFinder(LocalDate today, boolean manager, Consumer<FileSummary.Note> notes) {
         this.today = today;
         this.manager = manager;
+        this.notes = notes;
     }
 
     /** Adds a sale of the file and returns its date. */
     LocalDate add(SaleRow row) {
         contents.add(contentKey(row));
-        if (row.deviceDate() != null) {
-            contents.add(contentKey(row.onDeviceDate()));
-            long shift = ChronoUnit.DAYS.between(days.apply(row.date()), days.apply(row.deviceDate()));
+        lineCount++;
+        for (String date : row.otherDates()) {
+            contents.add(contentKey(row.withDate(date)));
+            long shift = ChronoUnit.DAYS.between(days.apply(row.date()), days.apply(date));
             maxShiftDays = Math.max(maxShiftDays, Math.abs(shift));
         }
         if (row.id() != null) {
@@ -180,11 +189,11 @@ public final class DuplicateFinder {
                 voidedCount += Math.min(voidedCounts[index], unmatched - similar[index]);
             }
         }
-        shifted.forEach(line -> matchShiftedLine(line, unclaimed));
+        matchShiftedLines(shifted, unclaimed);
     }
 
     /**
-     * Counts the contents of the lines with two dates in {@code shiftedCounts}, and takes these lines out of the other
+     * Counts the contents of the shifted lines in {@code shiftedCounts}, and takes these lines out of the other
      * counts. Returns those that are not recorded, the earliest first. The file is read again, because its generated
      * ids were not known when its sales were added.
      */
@@ -192,43 +201,76 @@ public final class DuplicateFinder {
             SalesFile file, int[] shiftedCounts, int[] sameCounts, int[] voidedCounts) throws IOException {
         List<ShiftedLine> lines = new ArrayList<>();
         file.<RuntimeException>readSales(row -> {
-            int inShop = row.deviceDate() == null ? -1 : contents.indexOf(contentKey(row));
-            int onDevice = inShop < 0 ? -1 : contents.indexOf(contentKey(row.onDeviceDate()));
-            if (onDevice < 0) {
+            if (row.otherDates().isEmpty()) {
                 return;
             }
-            shiftedCounts[inShop]++;
-            shiftedCounts[onDevice]++;
+            List<String> dates = Stream.concat(Stream.of(row.date()), row.otherDates().stream())
+                    .sorted()
+                    .toList();
+            List<Integer> all =
+                    dates.stream().map(date -> findContent(row, date)).toList();
+            if (all.contains(-1)) {
+                return;
+            }
+            all.forEach(each -> shiftedCounts[each]++);
             int id = ids.indexOf(row.id());
             int content = id >= 0 && (recorded.get(id) || voided.get(id)) ? recordedContents[id] : -1;
-            boolean isKnown = content == inShop || content == onDevice;
+            boolean isKnown = all.contains(content);
             if (isKnown) {
                 int[] counts = recorded.get(id) ? sameCounts : voidedCounts;
                 counts[content] = Math.max(0, counts[content] - 1);
             }
             if (!isRecorded(row)) {
-                long shopDay = days.apply(row.date()).toEpochDay();
-                long deviceDay = days.apply(row.deviceDate()).toEpochDay();
-                lines.add(
-                        shopDay < deviceDay
-                                ? new ShiftedLine(row.line(), shopDay, inShop, onDevice, isKnown)
-                                : new ShiftedLine(row.line(), deviceDay, onDevice, inShop, isKnown));
+                int own = findContent(row, row.date());
+                LocalDate lastDay = days.apply(dates.get(dates.size() - 1));
+                lines.add(new ShiftedLine(row.line(), lastDay, own, content == own ? List.of(own) : all, isKnown));
             }
         });
-        lines.sort(Comparator.comparingLong(ShiftedLine::earlierDay));
+        lines.sort(Comparator.comparing(ShiftedLine::lastDay));
         return lines;
     }
 
-    /** Matches a line with a sale of its earlier date if possible, because the next day's lines may need the other. */
-    private void matchShiftedLine(ShiftedLine line, int[] unclaimed) {
-        int content = unclaimed[line.earlier()] > 0 ? line.earlier() : line.later();
-        if (unclaimed[content] > 0) {
-            unclaimed[content]--;
-            similarLines.set(line.number());
-            similarCount++;
-        } else if (line.wasVoided()) {
-            voidedCount++;
+    private int findContent(SaleRow row, String date) {
+        return contents.indexOf(contentKey(row.withDate(date)));
+    }
+
+    /**
+     * Matches the shifted lines with similar sales of their own day. A similar sale of another day only causes a note,
+     * with one exception: if this file was imported before and nothing else of it is missing, an earlier release has left
+     * the line out as a duplicate, and repeating the import must not record it.
+     */
+    private void matchShiftedLines(List<ShiftedLine> lines, int[] unclaimed) {
+        BitSet onOwnDay = claimSales(lines, line -> List.of(line.ownContent()), unclaimed.clone());
+        BitSet onAnyDay = claimSales(lines, ShiftedLine::allContents, unclaimed);
+        int onOtherDays = onAnyDay.cardinality() - onOwnDay.cardinality();
+        boolean wereLeftOut = wasImported
+                && onOtherDays > 0
+                && sameCount + similarCount + voidedCount + lines.size() >= lineCount
+                && lines.stream().allMatch(line -> line.wasVoided() || onAnyDay.get(line.number()));
+        similarLines.or(wereLeftOut ? onAnyDay : onOwnDay);
+        similarCount += similarLines.cardinality();
+        lines.forEach(line -> voidedCount += line.wasVoided() && !similarLines.get(line.number()) ? 1 : 0);
+        if (onOtherDays > 0) {
+            onAnyDay.andNot(onOwnDay);
+            notes.accept(new FileSummary.Note(
+                    wereLeftOut ? "other-day-left-out" : "other-day", List.of(onOtherDays, onAnyDay.nextSetBit(0))));
         }
+    }
+
+    /** Returns the numbers of the lines that find a sale. Each takes the earliest, as later lines may need the others. */
+    private static BitSet claimSales(
+            List<ShiftedLine> lines, Function<ShiftedLine, List<Integer>> candidates, int[] unclaimed) {
+        BitSet matched = new BitSet();
+        for (ShiftedLine line : lines) {
+            for (int content : candidates.apply(line)) {
+                if (unclaimed[content] > 0) {
+                    unclaimed[content]--;
+                    matched.set(line.number());
+                    break;
+                }
+            }
+        }
+        return matched;
     }
 
     private void countMatch(RecordedSales.Recorded sale, int[] sameCounts, int[] voidedCounts) {
@@ -291,11 +333,11 @@ public final class DuplicateFinder {
         // A voided sale stays voided, so the line is recorded under a new id.
         SaleRow one = match == Match.VOIDED ? row.withId(UUID.randomUUID().toString()) : row;
         int id = ids.indexOf(row.id());
-        if (match == Match.SAME
-                && row.deviceDate() != null
-                && recordedContents[id] == contents.indexOf(contentKey(row.onDeviceDate()))) {
-            // The server would refuse the same id with another date.
-            one = one.onDeviceDate();
+        for (String date : row.otherDates()) {
+            if (match == Match.SAME && recordedContents[id] == findContent(row, date)) {
+                // The server would refuse the same id with another date.
+                one = one.withDate(date);
+            }
         }
         return Optional.of(id >= 0 && withoutDetails.get(id) ? one.withoutPaymentAndCustomer() : one);
     }
@@ -316,7 +358,7 @@ public final class DuplicateFinder {
         if (similarLines.get(row.line())) {
             return Match.SIMILAR;
         }
-        if (row.deviceDate() == null && content >= 0 && similar[content] > 0) {
+        if (row.otherDates().isEmpty() && content >= 0 && similar[content] > 0) {
             similar[content]--;
             return Match.SIMILAR;
         }

@@ -60,7 +60,7 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
      * @param progress is called with the number of lines read since its previous call
      */
     public FileSummary(LocalDate today, boolean manager, IntConsumer progress) {
-        duplicates = new DuplicateFinder(today, manager);
+        duplicates = new DuplicateFinder(today, manager, notes::add);
         this.progress = progress;
     }
 

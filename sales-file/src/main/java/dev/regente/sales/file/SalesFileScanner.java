@@ -80,6 +80,9 @@ final class SalesFileScanner<E extends Exception> {
     private final TotalLineDetector totals;
     private final RepeatedTableDetector tables = new RepeatedTableDetector();
 
+    /** The column of dates if its heading says UTC, and otherwise -1. */
+    private final int utcColumn;
+
     /** The most recent date in the file, which applies to following lines without a date; null if there is none. */
     private LocalDate dateAbove;
 
@@ -117,6 +120,7 @@ final class SalesFileScanner<E extends Exception> {
         this.ids = ids;
         this.visitor = visitor;
         columns = file.columns();
+        utcColumn = columns.hasTimesInUtc() ? columns.getFirstColumnIndex(SaleField.DATE) : -1;
         idGenerators = idColumns.stream().map(SaleIdGenerator::new).toList();
         detector = new FormatDetector(file);
         parser = new SaleParser(file, catalog, options);
@@ -213,7 +217,7 @@ final class SalesFileScanner<E extends Exception> {
                     }
                 }
                 case SENTENCE -> tables.endSection(line.text());
-                case SALE -> readSale(line, id);
+                case SALE -> readSale(line.withTimeIn(utcColumn), id);
             }
         }
     }

@@ -33,6 +33,7 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
     private static final LocalDate EPOCH_1904 = LocalDate.of(1904, 1, 1);
     private static final int MIN_SERIAL = 20_000;
     private static final int MAX_SERIAL = 73_050;
+    private static final long DAY_MILLIS = 86_400_000;
     private static final int MIN_YEAR = 1900;
     private static final int MAX_YEAR = 2199;
 
@@ -62,14 +63,15 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
      * With any other zone, such as PST or -04:00, the date stays as written.
      */
     private static final Pattern TIME = Pattern.compile(
-            "(?:(?<=\\d)t|[\\s,]+(?:(?:as|at|a las?|um|-)\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2})(?:[.,]\\d+)?)?(?:\\s*+(?:min|horas?|hr?s?|uhr)\\b\\.?)?"
+            "(?:(?<=\\d)t|[\\s,]+(?:(?:as|at|a las?|um|-)\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2}(?:[.,]\\d+)?))?(?:\\s*+(?:min|horas?|hr?s?|uhr)\\b\\.?)?"
                     + "(?:\\s*+([ap])\\.?\\s?m\\.?)?"
                     + "\\s*+(?:(z|utc|gmt|(?:utc|gmt)?[+-]00?(?::?00)?)|(?:utc|[a-z]{2,3}t)?(?:[+-]\\d{1,2}(?::?\\d{2})?)?)"
                     + "(?:\\s*[(\\[].*)?$");
 
-    private static final Pattern UNZONED =
-            Pattern.compile("(?i).*\\d[\\sT]+\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\s*[ap]\\.?\\s?m\\.?)?");
+    private static final Pattern UNZONED = Pattern.compile(
+            "(?i).*\\d[\\sT]+\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\s*[ap]\\.?\\s?m\\.?)?|\\d{5}[.,]\\d+");
 
+    private static final Pattern SERIAL = Pattern.compile("(\\d{5}(?:[.,]\\d+)?)( UTC)?");
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/. ])(\\d{1,2})\\2(\\d{1,2})");
     private static final Pattern YEAR_LAST =
             Pattern.compile("(\\d{1,2})\\s?([-/. ])\\s?(\\d{1,2})\\s?\\2\\s?(\\d{4}|\\d{2})");
@@ -200,6 +202,7 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
             return this;
         }
         return hour.equals(LocalTime.MIDNIGHT)
+                        && (time.group(3) == null || time.group(3).matches("[0.,]+"))
                 ? this
                 : new ParsedDate(toLocalDate(dayFirst, hour, zone), toLocalDate(monthFirst, hour, zone));
     }
@@ -240,6 +243,12 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
                 .plusDays(number.setScale(0, RoundingMode.FLOOR).longValueExact());
     }
 
+    /** Returns the time of day of a spreadsheet's serial number, rounded to milliseconds but never into the next day. */
+    static LocalTime timeOfSerial(BigDecimal number) {
+        long millis = Math.round((number.doubleValue() - number.longValue()) * DAY_MILLIS);
+        return LocalTime.ofNanoOfDay(Math.min(millis, DAY_MILLIS - 1) * 1_000_000);
+    }
+
     /** Appends "UTC" to a date and time that has no time zone. Any other text is returned unchanged. */
     public static String appendUtcIfUnzoned(String written) {
         return written.length() <= MAX_LENGTH && UNZONED.matcher(written).matches() ? written + " UTC" : written;
@@ -256,12 +265,11 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
         if (written.length() > MAX_LENGTH) {
             return Optional.empty();
         }
-        if (written.matches("\\d{5}([.,]\\d+)?")) {
-            BigDecimal number = new BigDecimal(written.replace(',', '.'));
-            return Optional.of(number)
-                    .filter(ParsedDate::isSerialDate)
-                    .map(serial -> ofSerial(serial, since1904))
-                    .map(day -> new ParsedDate(day, day));
+        Matcher serial = SERIAL.matcher(written);
+        if (serial.matches()) {
+            BigDecimal number = new BigDecimal(serial.group(1).replace(',', '.'));
+            String time = serial.group(2) == null ? "" : " " + timeOfSerial(number) + " UTC";
+            return isSerialDate(number) ? parse(ofSerial(number, since1904) + time, zone) : Optional.empty();
         }
         return parse(written.matches("\\d{7}") ? "0" + written : written, zone);
     }

@@ -4,13 +4,17 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.Cell;
@@ -149,10 +153,11 @@ final class SheetTable implements Table {
             FileReadLimits.checkWithinLimit("cells", cellCount, (long) limits.lines() * MAX_COLUMNS);
             int count = Math.min(row.getCellCount(), MAX_COLUMNS);
             List<String> cells = new ArrayList<>(count);
+            Map<Integer, LocalTime> times = new HashMap<>();
             int length = 0;
             for (int i = 0; i < count; i++) {
                 Cell cell = row.getCell(i);
-                String text = cell == null ? "" : formatCell(cell);
+                String text = cell == null ? "" : formatCell(cell, time -> times.put(cells.size(), time));
                 length += text.length();
                 FileReadLimits.checkWithinLimit("row", length, MAX_ROW_LENGTH);
                 cells.add(TextTable.trim(text));
@@ -161,13 +166,13 @@ final class SheetTable implements Table {
             // total length therefore needs a limit of its own.
             characters += length;
             FileReadLimits.checkWithinLimit("unpacked", characters, limits.unpackedBytes());
-            return new Line(number, cells, String.join(";", cells), null);
+            return new Line(number, cells, String.join(";", cells), null, times);
         } catch (RuntimeException e) {
             throw toUnusableFileException(e);
         }
     }
 
-    private String formatCell(Cell cell) {
+    private String formatCell(Cell cell, Consumer<LocalTime> onTime) {
         Object value = cell.getValue();
         if (value == null) {
             // A formula without a cached result must not look like an empty cell.
@@ -184,6 +189,7 @@ final class SheetTable implements Table {
         }
         String format = cell.getDataFormatString();
         if (isDateFormat(cell.getDataFormatId(), format) && ParsedDate.isSerialDate(amount)) {
+            onTime.accept(ParsedDate.timeOfSerial(amount));
             return ParsedDate.ofSerial(amount, workbook.isDate1904()).toString();
         }
         BigDecimal exact = amount.round(PRECISION);

@@ -2,7 +2,10 @@ package dev.regente.sales.table;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The lines of a table, read one at a time from the first to the last. */
 public interface Table extends Closeable {
@@ -13,8 +16,25 @@ public interface Table extends Closeable {
      * @param cells the cells without surrounding white space, or an empty list if the line is unreadable
      * @param text the line as it is in the file, or the cells of a sheet joined by semicolons
      * @param fault the message key of the error that makes the line unreadable, or null
+     * @param times the times of a workbook's date cells, by column. They are not part of the cells or the text, because
+     *     generated ids come from the date alone
      */
-    record Line(int number, List<String> cells, String text, String fault) {
+    record Line(int number, List<String> cells, String text, String fault, Map<Integer, LocalTime> times) {
+        public Line(int number, List<String> cells, String text, String fault) {
+            this(number, cells, text, fault, Map.of());
+        }
+
+        /** Returns this line with the time after the date in one column, as a text file would have it. */
+        public Line withTimeIn(int column) {
+            LocalTime time = times.getOrDefault(column, LocalTime.MIDNIGHT);
+            if (time.equals(LocalTime.MIDNIGHT)) {
+                return this;
+            }
+            List<String> timed = new ArrayList<>(cells);
+            timed.set(column, cells.get(column) + " " + time);
+            return new Line(number, timed, String.join(";", timed), fault);
+        }
+
         /** Returns whether the line is readable and all its cells are empty. */
         public boolean isBlank() {
             for (String cell : cells) {

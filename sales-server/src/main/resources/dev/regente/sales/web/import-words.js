@@ -119,6 +119,8 @@ addWords({
   'import.note.left-out': ['Line {0} is not a sale and is left out: {1}', 'A linha {0} não é uma venda e fica de fora: {1}'],
   'import.note.damaged': ['Line {0}: a spreadsheet has cut the last digits of a code.', 'Linha {0}: a planilha cortou os últimos dígitos de um código.'],
   'import.note.not-counted': ['The column {0} is not included in the total. Its sum over the imported lines is {1}.', 'A coluna {0} não entra no total. A soma dela nas linhas importadas é {1}.'],
+  'import.note.other-day': ['{0} line(s), starting at line {1}, resemble sales of the day before or after, and count as new. If this file overlaps one that Regente 0.8 or earlier imported, check these lines for duplicates.', '{0} linha(s), a partir da linha {1}, parecem vendas do dia anterior ou seguinte, e contam como novas. Se este arquivo repete vendas importadas pelo Regente 0.8 ou anterior, confira se há duplicatas.'],
+  'import.note.other-day-left-out': ['An earlier import of this file left out {0} line(s), starting at line {1}, that resemble sales of the day before or after. If they are different sales, import every line.', 'Uma importação anterior deste arquivo deixou de fora {0} linha(s), a partir da linha {1}, que parecem vendas do dia anterior ou seguinte. Se forem outras vendas, importe todas as linhas.'],
   'import.note.free': ['Line {0} and any others with an amount of zero are left out: a sale cannot be zero.', 'A linha {0} e outras de valor zero ficam de fora: uma venda não pode ser zero.'],
   'import.note.summary': ['Line {0} begins a block of totals, which is left out; the table of sales begins in line {1}.', 'Na linha {0} começa um bloco de totais, que fica de fora; a tabela de vendas começa na linha {1}.'],
 

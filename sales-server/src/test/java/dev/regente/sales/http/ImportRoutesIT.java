@@ -188,7 +188,7 @@ class ImportRoutesIT {
     }
 
     @Test
-    void timeInUtcGetsTheDayOfTheServersAndMatchesTheDayOfTheDevice() {
+    void timeInUtcGetsTheDayOfTheServersAndANoteOnTheDayOfTheDevice() {
         String file = "store,Created (UTC),Amount/martins-2,2026-01-01 01:30:00,90.00/";
         assertThat(server.get("/api/session", seller).json().path("zone").asText())
                 .isEqualTo("America/Sao_Paulo");
@@ -196,7 +196,8 @@ class ImportRoutesIT {
 
         JsonNode longer = preview(seller, "&deviceZone=UTC", file + "martins-2,2026-01-01 01:40:00,7.00/");
 
-        assertThat(longer.path("batches").findValuesAsText("date")).containsExactly("2025-12-31");
+        assertThat(longer.path("batches").findValuesAsText("date")).containsExactly("2025-12-31", "2025-12-31");
+        assertThat(longer.path("notes").findValuesAsText("note")).contains("other-day");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.regente.sales.file.model;
 
+import java.util.List;
+
 /**
  * A sale read from a file, with its line number (starting at 1). A value that the file does not give is null.
  *
@@ -8,7 +10,8 @@ package dev.regente.sales.file.model;
  * @param seller the seller, or null for the importing user
  * @param text the line as it is in the file
  * @param details the optional fields
- * @param deviceDate the date in the {@linkplain ImportOptions#deviceZone device's zone}; null if it equals {@code date}
+ * @param otherDates the dates besides {@code date} that an earlier release may have given a time in UTC: its day in UTC,
+ *     and in the {@linkplain ImportOptions#deviceZone device's zone}
  */
 public record SaleRow(
         int line,
@@ -21,7 +24,7 @@ public record SaleRow(
         String note,
         String text,
         SaleDetails details,
-        String deviceDate) {
+        List<String> otherDates) {
     /** Creates a sale whose date does not depend on a time zone. */
     public SaleRow(
             int line,
@@ -34,28 +37,28 @@ public record SaleRow(
             String note,
             String text,
             SaleDetails details) {
-        this(line, id, store, amount, date, seller, product, note, text, details, null);
+        this(line, id, store, amount, date, seller, product, note, text, details, List.of());
     }
 
-    /** Returns a copy that is dated by the device's zone. */
-    public SaleRow onDeviceDate() {
-        return new SaleRow(line, id, store, amount, deviceDate, seller, product, note, text, details);
+    /** Returns a copy with a different date. */
+    public SaleRow withDate(String other) {
+        return new SaleRow(line, id, store, amount, other, seller, product, note, text, details);
     }
 
     /** Returns a copy with a different id. */
     public SaleRow withId(String other) {
-        return new SaleRow(line, other, store, amount, date, seller, product, note, text, details, deviceDate);
+        return new SaleRow(line, other, store, amount, date, seller, product, note, text, details, otherDates);
     }
 
     /** Returns a copy without the text of its line, which may be long. */
     public SaleRow withoutText() {
-        return new SaleRow(line, id, store, amount, date, seller, product, note, "", details, deviceDate);
+        return new SaleRow(line, id, store, amount, date, seller, product, note, "", details, otherDates);
     }
 
     /** Returns a copy without the payment method and the customer. */
     public SaleRow withoutPaymentAndCustomer() {
         SaleDetails less = new SaleDetails(details.returned(), details.original(), null, null);
-        return new SaleRow(line, id, store, amount, date, seller, product, note, text, less, deviceDate);
+        return new SaleRow(line, id, store, amount, date, seller, product, note, text, less, otherDates);
     }
 
     /** Returns whether this sale has a payment method or a customer. */

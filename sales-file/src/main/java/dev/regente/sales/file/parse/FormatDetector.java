@@ -9,11 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Detects the formats of dates and amounts from the lines of a file. */
 public final class FormatDetector {
     /** The reason for rejecting a file whose dates could be either day-first or month-first. */
     public static final String DAYS_UNCLEAR = "file-days-unclear";
+
+    private static final Pattern DATE_CELL = Pattern.compile("\\d{4}-\\d{2}-(\\d{2})(?: [\\d:.]+)?");
 
     private final boolean semicolons;
 
@@ -72,9 +76,10 @@ public final class FormatDetector {
         last = day;
         if (read.isPresent()) {
             ParsedDate days = read.get();
-            if (workbook && day.equals(String.valueOf(days.dayFirst()))) {
+            Matcher dateCell = DATE_CELL.matcher(day);
+            if (workbook && dateCell.matches()) {
                 hasRealDates = true;
-                hasDayAboveTwelve |= days.dayFirst().getDayOfMonth() > 12;
+                hasDayAboveTwelve |= Integer.parseInt(dateCell.group(1)) > 12;
                 return;
             }
             onlyDayFirst = days.monthFirst() == null && onlyDayFirst == null ? day : onlyDayFirst;

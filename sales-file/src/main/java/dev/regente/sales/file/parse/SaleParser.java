@@ -19,6 +19,7 @@ import dev.regente.sales.table.TextNormalizer;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -68,6 +69,7 @@ public final class SaleParser {
     private final ImportOptions options;
     private final CellValueCache<Optional<ParsedDate>> days;
     private final CellValueCache<Optional<ParsedDate>> deviceDays;
+    private final CellValueCache<Optional<ParsedDate>> utcDays;
     private final CellValueCache<Optional<String>> stores;
     private final CellValueCache<Optional<String>> sellers;
 
@@ -101,6 +103,7 @@ public final class SaleParser {
         currency = options.answers().skipsQuestions() ? "" : options.answers().currency();
         days = createDateParser(options.zone());
         deviceDays = options.deviceZone().equals(options.zone()) ? days : createDateParser(options.deviceZone());
+        utcDays = createDateParser(ZoneOffset.UTC);
         stores =
                 new CellValueCache<>(name -> catalog.findStore(options.answers().resolveStore(name)));
         sellers = new CellValueCache<>(catalog::findSeller);
@@ -190,16 +193,17 @@ public final class SaleParser {
                 readTextWithinLimit(SaleField.NOTE, NOTE_LIMIT),
                 line.text(),
                 details,
-                date == null ? null : findDeviceDate(format));
+                date == null ? List.of() : findOtherDates(format));
     }
 
-    /** Returns the line's date in the device's zone, or null if the shop's zone gives the same date. */
-    private String findDeviceDate(FileFormat format) {
-        Optional<LocalDate> inShop = parseDate(writtenDate).flatMap(read -> read.resolve(format.order()));
-        Optional<LocalDate> onDevice = deviceDays.apply(writtenDate).flatMap(read -> read.resolve(format.order()));
-        return onDevice.equals(inShop)
-                ? null
-                : onDevice.map(LocalDate::toString).orElse(null);
+    private List<String> findOtherDates(FileFormat format) {
+        Optional<ParsedDate> inShop = parseDate(writtenDate);
+        return Stream.of(deviceDays.apply(writtenDate), utcDays.apply(writtenDate))
+                .filter(other -> !other.equals(inShop))
+                .distinct()
+                .flatMap(other -> other.flatMap(read -> read.resolve(format.order())).stream())
+                .map(LocalDate::toString)
+                .toList();
     }
 
     private void checkFields(FileFormat format) throws InvalidLineException {
