@@ -77,7 +77,7 @@ class SellerPageIT extends PagesFixture {
     }
 
     @Test
-    void slowRequestIsSentOnceWhileItsNodeIsAliveAndEndsWhenNobodyWaits() {
+    void slowRequestIsSentTwiceWhileItsNodeIsAliveAndEndsWhenNobodyWaits() {
         shop.logIn(cluster.address(1), SellerPage.ANA);
         browser.awaitText("#link", "Conectado");
         browser.executeScript("""
@@ -94,12 +94,12 @@ class SellerPageIT extends PagesFixture {
                 window.leaving = new AbortController();
                 import('/web/nodes.js').then(({ ask }) => [null, leaving.signal].forEach((signal) =>
                   ask('/api/reports/payments', { millis: 100, signal }).then(({ total }) => outcomes.push(total), () => outcomes.push('ended'))));""");
-        browser.await("probes >= 10 || held.length > 2");
+        browser.await("probes >= 30 && held.length >= 4");
         browser.executeScript("leaving.abort(); held[0].answer(Response.json({ total: 7 }))");
         browser.await("outcomes.length === 2");
 
         assertThat(browser.evaluate("[held.length, held[1].signal.aborted, outcomes.sort()].join()"))
-                .isEqualTo("2,true,7,ended");
+                .isEqualTo("4,true,7,ended");
     }
 
     @Test

@@ -318,16 +318,27 @@ class SalesClientIT {
     }
 
     @Test
-    void slowCoordinatorIsAskedOnceAndItsAnswerIsUsed() throws Exception {
+    void slowCoordinatorIsAskedTwiceAndItsAnswerIsUsed() throws Exception {
         FakeNode slow = node().on("POST", "/api/sales", 201, RECORDED);
         FakeNode follower = node().redirect("POST", "/api/sales", slow.address() + "/api/sales");
-        slow.replyWhen(() -> follower.asked().size() >= 3);
+        slow.replyWhen(() -> follower.asked().size() >= 3 && slow.asked().size() >= 2);
 
         assertThat(impatientClient(slow.address(), follower.address())
                         .recordSale(SALE)
                         .repeated())
                 .isFalse();
-        assertThat(slow.asked()).hasSize(1);
+        assertThat(slow.asked()).hasSize(2);
+    }
+
+    @Test
+    void saleIsRecordedAlthoughOneConnectionIsDead() throws Exception {
+        FakeNode only = node().neverReply("POST", "/api/sales").on("POST", "/api/sales", 201, RECORDED);
+
+        impatientClient(only.address()).recordSale(SALE);
+
+        assertThat(only.asked("/api/sales"))
+                .hasSize(2)
+                .containsOnly(only.asked("/api/sales").get(0));
     }
 
     @Test
@@ -340,8 +351,8 @@ class SalesClientIT {
         impatientClient(paused.address(), successor.address()).recordSale(SALE);
         impatientClient(proxy.address()).recordSale(SALE);
 
-        assertThat(successor.asked("/api/sales")).hasSize(1);
-        assertThat(proxy.asked("/api/sales")).hasSize(2);
+        assertThat(successor.asked("/api/sales")).hasSizeBetween(1, 2);
+        assertThat(proxy.asked("/api/sales")).hasSizeBetween(2, 3);
     }
 
     @Test

@@ -1,10 +1,14 @@
 // Requests to the nodes of the cluster, and their events. If a node fails, both continue with another one.
 
-// After this time without an answer the next node is asked too, unless the first one is alive and knows a coordinator.
+// After this time without an answer a request is sent once more: to the same node if that is alive and knows a coordinator, because
+// only the connection may be dead, and otherwise to the next node.
 const ATTEMPT_MILLIS = 4000;
+// The requests that read each sale. A second attempt is costly, so the silence before it is several times as long.
+const READS_EACH_SALE = /^\/api\/(sales\.csv|reports\/(payments|customers|best-seller.*[?&](store|chain)=))/;
+const SLOW_REPORT_FACTOR = 4;
 // A request is given up only after this time, so the answer of a slow node is still used.
 const PATIENCE_MILLIS = 30000;
-// The same for a report, which may read every sale. It applies only while its node is alive.
+// The same for a report that reads each sale. It applies only while its node is alive.
 const REPORT_PATIENCE_MILLIS = 600000;
 // Many times the duration of an election. After this time the reader gets an error, unless a node may still answer.
 const DEADLINE_MILLIS = 10000;
@@ -62,6 +66,7 @@ async function attempt(base, path, options, millis, controller = new AbortContro
   try {
     const answer = await fetch(base + path, { ...options, signal: controller.signal, cache: 'no-store', redirect: 'follow' });
     const wait = Number(answer.headers.get('Retry-After')) || 0;
+    onPart();
     const parts = [];
     const reader = answer.body?.pipeThrough(new TextDecoderStream()).getReader();
     for (let next = await reader?.read(); next && !next.done; next = await reader.read()) {
@@ -94,10 +99,58 @@ export async function askNode(base, path, options = {}) {
 /** Resolves to whether a node answers within this time and knows a coordinator. Any other node would only pass the request to the same one. */
 const hasCoordinator = (base, millis) => attempt(base, '/api/cluster', {}, millis).then(({ parts }) => Boolean(parsed(...parts).leader), () => false);
 
+/** The attempts of one request that have no answer so far. */
+class OpenAttempts {
+  /** @param {(base: string, controller: AbortController, onPart: () => void) => Promise<object>} start sends one attempt */
+  constructor(start) {
+    this.start = start;
+    this.attempts = [];
+    this.sentAt = new Map();
+    this.heardAt = -Infinity;
+  }
+
+  get size() {
+    return this.attempts.length;
+  }
+
+  at(base) {
+    return this.attempts.filter((one) => one.base === base);
+  }
+
+  /**
+   * Sends a node its first attempt, or its second one after a silence. `isReachable`: whether the node has just answered. If not, the browser
+   * may have more dead connections in its pool, so such a second attempt is replaced once the node is reachable.
+   */
+  sendIfDue(base, silenceMillis, isReachable) {
+    const [first, second] = this.at(base);
+    if (first && performance.now() - Math.max(this.sentAt.get(base), this.heardAt) < silenceMillis) return;
+    if (second && (second.isReachable || !isReachable)) return;
+    second?.controller.abort();
+    this.remove(second);
+    const sent = { base, isReachable, isSecond: Boolean(first), controller: new AbortController() };
+    sent.ended = this.start(base, sent.controller, () => { this.heardAt = performance.now(); }).then((answer) => Object.assign(sent, { answer }), () => sent);
+    this.sentAt.set(base, performance.now());
+    this.attempts.push(sent);
+  }
+
+  /** Resolves to an attempt that has ended, with its `answer` if it got one; to undefined after this time. */
+  next(millis) {
+    return Promise.race([...this.attempts.map((one) => one.ended), pause(millis)]);
+  }
+
+  remove(sent) {
+    this.attempts = this.attempts.filter((one) => one !== sent);
+  }
+
+  abortAll() {
+    for (const { controller } of this.attempts) controller.abort();
+  }
+}
+
 /**
  * Repeats a request until there is a final answer, at other nodes too. Only for idempotent ones. The body is an object, or a Blob that is
  * sent as it is, and not again once its answer was lost: it may be what stopped the node. With `text` the answer is a list of texts. `millis`: how long
- * to wait before another node is asked too. The first final answer counts. `signal` ends the request, and with it the work of the server.
+ * a node may need. At most two attempts are open at a node. `signal` ends the request, and with it the work of the server.
  */
 export async function ask(path, { method = 'GET', token = null, body = null, text = false, millis = ATTEMPT_MILLIS, signal = null } = {}) {
   const headers = {};
@@ -107,37 +160,35 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
   const options = { method, headers, body: body && !isFile ? JSON.stringify(body) : body };
   const url = path + (path.includes('?') ? '&' : '?') + 'forward=true';
   const patience = Math.max(PATIENCE_MILLIS, millis);
-  const limit = path.startsWith('/api/reports/') ? REPORT_PATIENCE_MILLIS : patience;
+  const isCostly = READS_EACH_SALE.test(path);
+  const limit = isCostly && path.startsWith('/api/reports/') ? REPORT_PATIENCE_MILLIS : patience;
+  const round = isFile ? millis : Math.min(millis, ATTEMPT_MILLIS);
+  // A little less than whole rounds, because a timer may fire early.
+  const repeatAfter = isFile || path.endsWith('/password') ? Infinity : round * ((isCostly ? SLOW_REPORT_FACTOR : 1) - 0.01);
   const began = performance.now();
   // When a node last showed that it works on the request. If it then fails, the others still get their time.
   let aliveAt = began;
   const end = () => Math.min(began + limit, aliveAt + Math.max(DEADLINE_MILLIS, millis));
-  // The attempts without an answer so far, at most one for each node.
-  const open = new Map();
-  let heardAt = -Infinity;
-  const send = (base) => {
-    const controller = new AbortController();
-    const result = attempt(base, url, options, limit, controller, () => { heardAt = performance.now(); });
-    open.set(base, { controller, result: result.then((answer) => ({ base, answer }), () => ({ base })) });
-  };
-  const abortAll = () => open.forEach(({ controller }) => controller.abort());
-  const nextAnswer = (wait) => Promise.race([...[...open.values()].map((one) => one.result), pause(wait)]);
-  signal?.addEventListener('abort', abortAll);
+  const open = new OpenAttempts((base, controller, onPart) => attempt(base, url, options, limit, controller, onPart));
+  signal?.addEventListener('abort', () => open.abortAll());
   let last = new Refusal(0, { reason: 'no-node' });
+  // A refusal that the node's other attempt may have caused, while that attempt is awaited.
+  let held = null;
   // The node that works on the request. It may differ from the one to which other requests have moved.
   let working = null;
   try {
     while ((performance.now() < end() || open.size > 0) && !signal?.aborted) {
       const asked = working ?? current;
+      const hasTime = performance.now() < Math.min(began + limit, aliveAt + patience);
+      if (hasTime && !held && !(isFile && open.size > 0)) open.sendIfDue(asked, repeatAfter, working !== null);
       working = null;
-      if (!open.has(asked) && performance.now() < Math.min(began + limit, aliveAt + patience) && !(isFile && open.size > 0)) send(asked);
-      let first = await nextAnswer(millis / 2);
-      const isAlive = !first && hasCoordinator(asked, millis / 2);
-      first ??= await nextAnswer(millis / 2);
+      let first = await open.next(round / 2);
+      const isAlive = !first && hasCoordinator(asked, round / 2);
+      first ??= await open.next(round / 2);
       if (signal?.aborted) break;
       if (!first) {
         // While a long answer arrives, no other node is needed either.
-        if (performance.now() - heardAt < millis || (open.has(asked) && await isAlive)) {
+        if (performance.now() - open.heardAt < round || (open.at(asked).length > 0 && await isAlive)) {
           aliveAt = performance.now();
           working = asked;
         } else {
@@ -146,23 +197,30 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
         }
         continue;
       }
-      const { base, answer } = first;
-      const timedOut = open.get(base).controller.signal.aborted;
-      open.delete(base);
+      const { base, answer, isSecond } = first;
+      const timedOut = first.controller.signal.aborted;
+      open.remove(first);
       if (!answer && isFile) throw new Refusal(0, { reason: 'answer-lost' });
+      if (!answer && timedOut && held) throw held;
       if (!answer && timedOut && aliveAt > began && open.size === 0) throw new Refusal(0, { reason: 'timeout' });
       if (answer?.status < 300) return text ? answer.parts : parsed(...answer.parts);
       last = answer ? new Refusal(answer.status, parsed(...answer.parts)) : new Refusal(0, { reason: 'no-node' });
+      held = null;
+      const hasOther = open.at(base).length > 0;
       if (last.reason === 'too-many-requests' && performance.now() + answer.wait * 1000 < end()) {
-        await pause(Math.max(PAUSE_MILLIS, answer.wait * 1000));
-        continue;
+        await open.next(Math.max(PAUSE_MILLIS, answer.wait * 1000));
+      } else if (answer?.status < 500 || (isFile && last.problem.outcome === 'unknown')) {
+        // Either attempt of a change can overtake the other. For a read, "not found" is an answer like any other.
+        if (!hasOther || (method === 'GET' && (!isSecond || answer.status === 404))) throw last;
+        held = last;
+        working = base;
+      } else if (!(timedOut && hasOther)) {
+        switchNode(base);
+        await pause(PAUSE_MILLIS);
       }
-      if (answer?.status < 500 || (isFile && last.problem.outcome === 'unknown')) throw last;
-      switchNode(base);
-      await pause(PAUSE_MILLIS);
     }
   } finally {
-    abortAll();
+    open.abortAll();
   }
   throw last;
 }

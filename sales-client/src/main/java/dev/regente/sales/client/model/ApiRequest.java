@@ -31,4 +31,14 @@ record ApiRequest(String method, String path, JsonNode body, String token, boole
     boolean carriesSecret() {
         return token != null || body != null;
     }
+
+    /** Returns whether the request sets a password. A second attempt could count as a wrong password, or end new sessions. */
+    boolean changesPassword() {
+        return changes && path.endsWith("/password");
+    }
+
+    /** Returns whether the server may read every sale for this request, so that a second attempt is costly. */
+    boolean readsEachSale() {
+        return path.matches("/api/reports/(payments|customers|best-seller.*[?&](store|chain)=).*");
+    }
 }

@@ -15,11 +15,13 @@ import java.util.concurrent.Flow;
  */
 final class BoundedBodySubscriber implements HttpResponse.BodySubscriber<byte[]> {
     private final int limitBytes;
+    private final Runnable onBytes;
     private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
     private final CompletableFuture<byte[]> body = new CompletableFuture<>();
     private Flow.Subscription subscription;
 
-    BoundedBodySubscriber(int limitBytes) {
+    BoundedBodySubscriber(int limitBytes, Runnable onBytes) {
+        this.onBytes = onBytes;
         this.limitBytes = limitBytes;
     }
 
@@ -30,12 +32,14 @@ final class BoundedBodySubscriber implements HttpResponse.BodySubscriber<byte[]>
 
     @Override
     public void onSubscribe(Flow.Subscription newSubscription) {
+        onBytes.run();
         subscription = newSubscription;
         newSubscription.request(Long.MAX_VALUE);
     }
 
     @Override
     public void onNext(List<ByteBuffer> parts) {
+        onBytes.run();
         for (ByteBuffer part : parts) {
             if (collected.size() + part.remaining() > limitBytes) {
                 subscription.cancel();

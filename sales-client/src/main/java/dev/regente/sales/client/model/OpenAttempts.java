@@ -3,24 +3,41 @@ package dev.regente.sales.client.model;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.LongSupplier;
 
 /** The attempts of one request that have no response yet. Closing them closes their connections. Not thread-safe. */
 final class OpenAttempts implements AutoCloseable {
-    /** A request that was sent to one node. */
-    record Attempt(NodeAddress node, CompletableFuture<HttpResponse<byte[]>> response) {}
+    /** A request that was sent to one node. {@code isSecond} tells whether another one was open there. */
+    record Attempt(NodeAddress node, CompletableFuture<HttpResponse<byte[]>> response, boolean isSecond) {}
 
+    private final RetryState.Transport transport;
+    private final LongSupplier nanoClock;
     private final List<Attempt> open = new ArrayList<>();
-    private final BlockingQueue<Attempt> ended = new LinkedBlockingQueue<>();
+    private final Map<NodeAddress, Long> lastActivity = new ConcurrentHashMap<>();
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the caller of awaitNext reads the outcome
-    void add(NodeAddress node, CompletableFuture<HttpResponse<byte[]>> response) {
-        Attempt attempt = new Attempt(node, response);
-        open.add(attempt);
-        response.whenComplete((any, failure) -> ended.add(attempt));
+    OpenAttempts(RetryState.Transport transport, LongSupplier nanoClock) {
+        this.transport = transport;
+        this.nanoClock = nanoClock;
+    }
+
+    /** Starts an attempt. If two are open at this node, it replaces the later one. */
+    void send(NodeAddress node, ApiRequest request) {
+        int last = nodes().lastIndexOf(node);
+        if (last > nodes().indexOf(node)) {
+            open.remove(last).response().cancel(true);
+        }
+        Runnable noteActivity = () -> lastActivity.put(node, nanoClock.getAsLong());
+        noteActivity.run();
+        open.add(new Attempt(node, transport.sendOnce(node, request, noteActivity), last >= 0));
+    }
+
+    /** Returns the time since this node was last asked or has last sent data. */
+    long silentNanos(NodeAddress node) {
+        return nanoClock.getAsLong() - lastActivity.get(node);
     }
 
     /** Returns the nodes whose responses are awaited, the one that was asked first at the front. */
@@ -32,11 +49,26 @@ final class OpenAttempts implements AutoCloseable {
         return open.isEmpty();
     }
 
-    /** Removes and returns the next attempt that ends; null if none ends within this time. */
-    Attempt awaitNext(long nanos) throws InterruptedException {
-        Attempt next = ended.poll(nanos, TimeUnit.NANOSECONDS);
-        open.remove(next);
-        return next;
+    boolean hasEnded() {
+        return open.stream().anyMatch(attempt -> attempt.response().isDone());
+    }
+
+    /** Blocks until an attempt has ended or this time has passed. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the caller of removeEnded reads the outcome
+    void awaitEnd(long nanos) throws InterruptedException {
+        CountDownLatch ended = new CountDownLatch(1);
+        open.forEach(attempt -> attempt.response().whenComplete((any, failure) -> ended.countDown()));
+        transport.await(ended, nanos);
+    }
+
+    /** Removes and returns an attempt that has ended; null if there is none. */
+    Attempt removeEnded() {
+        Attempt ended = open.stream()
+                .filter(attempt -> attempt.response().isDone())
+                .findFirst()
+                .orElse(null);
+        open.remove(ended);
+        return ended;
     }
 
     @Override
