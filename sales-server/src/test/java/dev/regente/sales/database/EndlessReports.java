@@ -5,7 +5,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** A database in which every report on a store runs a statement that never ends by itself. */
-public record EndlessReports(SalesDataReader store, AtomicInteger running) implements SalesDataReader {
+public record EndlessReports(SalesDataReader store, AtomicInteger running, int timeoutMillis)
+        implements SalesDataReader {
+    public EndlessReports(SalesDataReader store, AtomicInteger running) {
+        this(store, running, 0);
+    }
+
     @Override
     public <T> T read(Function<SalesView, T> query) {
         return store.read(view -> query.apply(new SalesView(view.statements) {
@@ -15,7 +20,7 @@ public record EndlessReports(SalesDataReader store, AtomicInteger running) imple
                     running.incrementAndGet();
                     try {
                         if (!statements.isSqlite()) {
-                            statements.executeUpdate("SET LOCAL statement_timeout = 0");
+                            statements.executeUpdate("SET LOCAL statement_timeout = " + timeoutMillis);
                         }
                         statements.hasRows(
                                 statements.isSqlite()

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -204,6 +205,63 @@ class QueryCostIT {
                     assertThat(repeated).as("%s", query).isLessThan(whole / 10);
                 }
             }
+        }
+    }
+
+    /** Records sales of one real, each to a customer of its own. */
+    private void sellToCustomers(int from, int to) {
+        for (int i = from; i < to; i++) {
+            Sale.Details details = new Sale.Details(false, "", "pix", "customer " + i);
+            apply(new Command.RecordSale(
+                    new Sale(
+                            "c-" + i, ANA, "martins-1", new Cents(100), FIRST, true, "", "", Optional.empty(), details),
+                    FIRST,
+                    1));
+        }
+    }
+
+    /** Checks a ranking against that of a restarted server, and returns whether it took less than half of the work. */
+    private boolean isRemembered(ScannedRankings rankings, GroupBy field, int days) {
+        var query = new ScannedRankings.Query(field, Scope.NETWORK, "", new Period(FIRST, FIRST.plusDays(days)));
+        List<SalesView.RankingRow> expected = new ArrayList<>();
+        long whole = measure(() -> expected.addAll(new ScannedRankings().rank(view, query, 100)));
+        return measure(() ->
+                        assertThat(rankings.rank(view, query, 100)).isNotEmpty().isEqualTo(expected))
+                < whole / 2;
+    }
+
+    @Test
+    void rankingsStayRightPastEachLimitOfTheirMemory() throws SQLException {
+        open(false);
+        ScannedRankings rankings = new ScannedRankings();
+        sellToCustomers(0, 500);
+        for (int days = 0; days <= 64; days++) {
+            assertThat(isRemembered(rankings, GroupBy.PAYMENT, days)).isFalse();
+        }
+        assertThat(isRemembered(rankings, GroupBy.PAYMENT, 1))
+                .as("the 64th latest")
+                .isTrue();
+        assertThat(isRemembered(rankings, GroupBy.PAYMENT, 0))
+                .as("the 65th latest")
+                .isFalse();
+
+        assertThat(isRemembered(rankings, GroupBy.CUSTOMER, 0)).isFalse();
+        sellToCustomers(500, 501);
+        assertThat(isRemembered(rankings, GroupBy.CUSTOMER, 0)).as("500 rows").isTrue();
+        for (int again = 0; again < 2; again++) {
+            assertThat(isRemembered(rankings, GroupBy.CUSTOMER, 0))
+                    .as("501 rows")
+                    .isFalse();
+        }
+
+        for (int newSales : new int[] {1, 100_000, 100_001}) {
+            // New sales are counted by their sequence numbers.
+            long last = view.queryLastSequenceNumber();
+            sellToCustomers(1000 + newSales, 1001 + newSales);
+            statements.executeUpdate("UPDATE sales SET seq = ? WHERE seq > ?", last + newSales, last);
+            assertThat(isRemembered(rankings, GroupBy.PAYMENT, 0))
+                    .as("%d new sales", newSales)
+                    .isEqualTo(newSales <= 100_000);
         }
     }
 }
