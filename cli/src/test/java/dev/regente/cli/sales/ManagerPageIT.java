@@ -459,4 +459,40 @@ class ManagerPageIT extends PagesFixture {
         String id = UUID.randomUUID().toString();
         return new SaleRow(line, id, "martins-1", "1.00", null, "45678901234", null, null, "", SaleDetails.NONE);
     }
+
+    @Test
+    @Order(2)
+    void figuresFollowAnImportThatIsVoidedElsewhereAndSayWhenTheyAreOverdue() throws Exception {
+        SalesClient manager = cluster.client();
+        manager.login(LUCAS, "demo");
+        UUID id = UUID.randomUUID();
+        SaleRow sale = new SaleRow(
+                1,
+                "elsewhere",
+                "martins-1",
+                "321.00",
+                "2011-10-05",
+                "45678901234",
+                null,
+                null,
+                "",
+                new SaleDetails(false, null, null, null));
+        manager.recordBatch(new SaleBatch(List.of(sale)), id, "wrong.csv");
+        page.logIn(cluster.address(3));
+        browser.awaitText("#spans", "out 2011");
+        browser.awaitText("#link", "Ao vivo");
+        browser.executeScript("""
+                const real = window.fetch;
+                const released = new Promise((done) => { window.release = done; });
+                window.fetch = (url, options) => url.includes('/api/reports/') ? released.then(() => real(url, options)) : real(url, options);""");
+
+        manager.voidOrRestoreImport(id.toString(), "wrong file", false, false);
+
+        browser.awaitText("#link.lost", "desatualizados");
+        browser.emulatePhone();
+        assertThat(browser.isTooWide()).isFalse();
+        browser.executeScript("release()");
+        browser.await("!document.getElementById('spans').textContent.includes('2011')");
+        browser.awaitText("#link.live", "Ao vivo");
+    }
 }

@@ -400,6 +400,16 @@ public class SalesView {
                 entry);
     }
 
+    /** Returns how many sales have a sequence number above {@code after}, up to {@code last}. The numbers may have gaps. */
+    public long countSalesBetween(long after, long last) {
+        return statements.queryNumber("SELECT COUNT(*) FROM sales WHERE seq > ? AND seq <= ?", after, last);
+    }
+
+    /** Returns how many records of one kind, such as {@code void-sale}, the audit trail has after a log entry. */
+    public long countAuditRecordsAfter(long entry, String what) {
+        return statements.queryNumber("SELECT COUNT(*) FROM audit WHERE entry > ? AND what = ?", entry, what);
+    }
+
     /** Returns the sequence number of the last sale; 0 if there is none. */
     public long queryLastSequenceNumber() {
         return statements.queryNumber("SELECT MAX(seq) FROM sales");

@@ -3,6 +3,7 @@
 import { ranking } from './charts.js';
 import { byId, make, show } from './dom.js';
 import { query } from './filters.js';
+import { awaitFigures } from './frame.js';
 import { failed, get, session } from './login.js';
 import { paymentLines } from './payments.js';
 import { paintBest } from './reports.js';
@@ -36,7 +37,7 @@ function breakdown(name, ids, paintReport) {
       const asked = wanted;
       request = new AbortController();
       try {
-        const loaded = await get('/api/reports/' + name + asked, request.signal);
+        const loaded = await awaitFigures(name, get('/api/reports/' + name + asked, request.signal));
         if (asked === wanted) {
           report = loaded;
           paint();

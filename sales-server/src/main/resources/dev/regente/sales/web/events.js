@@ -11,7 +11,8 @@ let lastId = null;
 let link = null;
 
 function deliver(name, data, from, id) {
-  lastId = id ?? lastId;
+  // Sessions also end when a backup is restored, and the last id is then ahead of all new events.
+  lastId = name === 'refused' ? null : id ?? lastId;
   for (const [tab, token] of tabs) {
     const meant = name === 'refused' ? token === usedToken : token || name === 'cluster' || name === 'election';
     if (meant) tab.postMessage({ name, data, from });

@@ -5,14 +5,36 @@ import { askNode, onChange, pause, serving } from './nodes.js';
 import { say, applyLanguage, onLanguage, switchLanguage } from './words.js';
 
 const PROBE_MILLIS = 1500;
+const OVERDUE_MILLIS = 5000;
 
 let link = null;
+// The latest load of each part of the page.
+const loads = new Map();
 
 function paint() {
   const element = byId('link');
   if (link === null) return;
-  element.className = 'link ' + (link.live ? 'live' : 'lost');
-  element.textContent = link.live ? say('link.live', new URL(link.url).host) : say('link.lost');
+  const isOverdue = [...loads.values()].some((load) => load.isOverdue);
+  element.className = 'link ' + (link.live && !isOverdue ? 'live' : 'lost');
+  element.textContent = link.live ? say(isOverdue ? 'link.overdue' : 'link.live', new URL(link.url).host) : say('link.lost');
+}
+
+/** Awaits the new figures of a part of the page. If they take long, the page says so instead of calling itself live. */
+export async function awaitFigures(part, loading) {
+  const load = { isOverdue: loads.get(part)?.isOverdue ?? false };
+  const mark = (isOverdue) => {
+    if (load.isOverdue === isOverdue) return;
+    load.isOverdue = isOverdue;
+    paint();
+  };
+  loads.set(part, load);
+  const timer = setTimeout(mark, OVERDUE_MILLIS, true);
+  try {
+    return await loading;
+  } finally {
+    clearTimeout(timer);
+    mark(false);
+  }
 }
 
 /** Follows a link to another page. If the node that served this page is down, the node that serves now is asked for it. */

@@ -5,14 +5,14 @@ import { paintAccounts, paintStores, startAccounts } from './accounts.js';
 import { loadBreakdowns, paintBreakdowns } from './breakdowns.js';
 import { byId, make } from './dom.js';
 import { fillChoices, followCalendar, namedPeriod, period, periodError, periodName, place, placeName, query, rememberFilters, startFilters } from './filters.js';
-import { start } from './frame.js';
+import { awaitFigures, start } from './frame.js';
 import { open as openImport } from './import.js';
 import { loadSales, paintSales, showFirstPage, showMore, startSales } from './latest-sales.js';
 import { begin, failed, session } from './login.js';
 import { hasKnownNames, loadNames, stores } from './names.js';
-import { ask } from './nodes.js';
+import { ask, onChange } from './nodes.js';
 import { loadReports, paintReports } from './reports.js';
-import { checkTime } from './shop-clock.js';
+import { checkTime, today } from './shop-clock.js';
 import { say, onLanguage, currentLanguage } from './words.js';
 
 const RELOAD_MILLIS = 700;
@@ -26,6 +26,8 @@ let reloadNeeded = false;
 let shown = null;
 let shownPeriod = null;
 let shownPlace = null;
+// The day of the last load. At midnight, a period such as "today" moves.
+let loadedOn = null;
 
 function noteFailure(error) {
   reloadNeeded ||= error.reason !== 'timeout' && (error.status === 0 || error.status >= 500);
@@ -51,6 +53,7 @@ async function load() {
   const mine = ++generation;
   await Promise.all([checkTime(), stores.length === 0 ? loadNamesAgain() : null]);
   followCalendar();
+  loadedOn = today();
   const asked = JSON.stringify([period(), place()]);
   // figures of another period or store must not stand below the new choice
   if (asked !== shown) {
@@ -83,9 +86,12 @@ async function reload() {
   const mine = generation + 1;
   isLoading = true;
   try {
-    await load();
+    await awaitFigures('totals', load());
   } catch (error) {
-    if (mine === generation) report(error);
+    if (mine !== generation) return;
+    // unlike the breakdowns, these figures cost the server little
+    reloadNeeded ||= error.reason === 'timeout';
+    report(error);
   } finally {
     if (mine === generation) isLoading = false;
   }
@@ -138,6 +144,12 @@ byId('more').addEventListener('click', () => {
 });
 // after an import was taken back, there is no event for each of its sales
 document.addEventListener('sales-changed', reloadSoon);
+// a new stream does not replay every step in which an import was voided or restored
+let wasLive = true;
+onChange((url, live) => {
+  if (live && !wasLive) reloadSoon();
+  wasLive = live;
+});
 begin({
   openImport,
   role: 'manager',
@@ -152,7 +164,7 @@ begin({
   },
   onEvent(name, event) {
     if (name === 'sale' || name === 'skipped' || name === 'refused') reloadSoon();
-    else if (name === 'cluster' && event.leader && reloadNeeded) reloadSoon();
+    else if (name === 'cluster' && event.leader && (reloadNeeded || (loadedOn && loadedOn !== today()))) reloadSoon();
   },
 });
 onLanguage(() => {

@@ -3,6 +3,7 @@
 import { readAmount } from './amount.js';
 import { openDialog } from './dialog.js';
 import { byId, make, show } from './dom.js';
+import { awaitFigures } from './frame.js';
 import { failed, get, session } from './login.js';
 import { paymentName } from './payments.js';
 import { typedAt } from './sale-id.js';
@@ -104,7 +105,7 @@ export async function loadOwnSales() {
   let after = '';
   try {
     do {
-      const page = await get(`/api/sales?from=${date}&to=${date}&limit=${PAGE}${after}`);
+      const page = await awaitFigures('own-sales', get(`/api/sales?from=${date}&to=${date}&limit=${PAGE}${after}`));
       loaded.push(...page.sales);
       after = page.next ? '&after=' + encodeURIComponent(page.next) : null;
     } while (after && mine === generation);

@@ -7,6 +7,7 @@ const WORDS = {
   'nav.sales': ['Sales', 'Vendas'],
   'nav.cluster': ['Cluster', 'Cluster'],
   'language': ['Português', 'English'],
+  'link.overdue': ['Figures may be out of date; loading…', 'Os valores podem estar desatualizados; carregando…'],
   'link.live': ['Live from {0}', 'Ao vivo de {0}'],
   'link.lost': ['Looking for another node…', 'Procurando outro nó…'],
   'login.title': ['Log in', 'Entrar'],
@@ -119,7 +120,7 @@ export function day(iso) {
 export function month(iso) {
   const [year, number_] = iso.split('-').map(Number);
   const name = formatTime({ month: 'short', timeZone: 'UTC' }, Date.UTC(year, number_ - 1, 1));
-  return name.replace('.', '') + ' ' + String(year).slice(2);
+  return name.replace('.', '') + ' ' + year;
 }
 
 export const moment = (iso) =>

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.sales.domain.ImportVoidingRules;
 import dev.regente.sales.http.exchange.JsonBody;
 import dev.regente.support.Await;
 import java.io.BufferedReader;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +70,7 @@ class EventsIT {
                     id = line.substring(4);
                 } else if (line.startsWith("event: ")) {
                     event = line.substring(7);
-                } else if (line.startsWith("data: ") && event.equals(name)) {
+                } else if (line.startsWith("data: ") && event.matches(name)) {
                     return new Event(id, event, JsonBody.JSON.readTree(line.substring(6)));
                 } else if (line.isEmpty()) {
                     id = "";
@@ -239,6 +241,41 @@ class EventsIT {
             assertSale(stream.next("sale"), "second", false);
             voidSale("second", manager);
             assertSale(stream.next("sale"), "second", true);
+        }
+    }
+
+    @Test
+    void eachStepOfVoidingOrRestoringAnImportIsAnnounced() throws Exception {
+        String manager = server.logIn(LUCAS);
+        String seller = server.logIn(ANA);
+        for (int from = 0; from <= ImportVoidingRules.STEP; from += 500) {
+            List<String> sales = IntStream.range(from, from + 500)
+                    .mapToObj(i -> sale("s" + i, "martins-1", "1"))
+                    .toList();
+            String batch = "{\"id\": \"b" + from + "\", \"import\": \"i\", \"file\": \"f\", \"sales\": " + sales + "}";
+            assertThat(server.post("/api/batches", seller, batch).status()).isEqualTo(201);
+        }
+        String reason = "{\"reason\": \"wrong\"}";
+        String before;
+        try (Stream stream = new Stream(open(manager, null).body())) {
+            before = stream.next("cluster").id();
+            for (String step : List.of("void", "void", "restore", "restore")) {
+                assertThat(server.post("/api/imports/i/" + step, manager, reason)
+                                .json()
+                                .path("changed")
+                                .asInt())
+                        .isPositive();
+                assertThat(stream.next("skipped").data()).hasToString("{\"sales\":0}");
+            }
+            for (String id : List.of("alone-1", "alone-2")) {
+                record(id);
+                assertThat(stream.next("sale|skipped").name()).isEqualTo("sale");
+                server.post("/api/sales/" + id + "/void", manager, reason);
+                assertThat(stream.next("sale|skipped").name()).isEqualTo("sale");
+            }
+        }
+        try (Stream stream = new Stream(open(manager, before).body())) {
+            assertThat(stream.next("sale|skipped").name()).isEqualTo("skipped");
         }
     }
 }

@@ -127,12 +127,15 @@ public final class EventRoutes implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // removing a listener cannot fail
     private CompletionStage<Void> openStream(ClientExchange exchange, Optional<Value.Bytes> manager, EventId from) {
+        ImportChangeDetector importChanges =
+                manager.isEmpty() ? null : services.database().read(view -> new ImportChangeDetector(view, from));
         // This header disables buffering in proxies.
         exchange.setHeader("X-Accel-Buffering", "no").beginResponse(200, "text/event-stream; charset=utf-8");
         if (exchange.isHead()) {
             return exchange.write(true, new byte[0]);
         }
         EventSubscriber listener = new EventSubscriber(exchange, manager, from);
+        listener.importChanges = importChanges;
         listener.whenClosed().thenRun(() -> listeners.remove(listener));
         listener.send("retry: 1000\n\n");
         // Send an id at once, so that a client that reconnects before the first sale does not miss that sale.
@@ -229,6 +232,9 @@ public final class EventRoutes implements AutoCloseable {
     private void sendSales(EventSubscriber listener) {
         EventId position = listener.position;
         SalesUpdate update = services.database().read(view -> readUpdate(view, position));
+        if (services.database().read(listener.importChanges::detectChange)) {
+            listener.send(formatEvent("skipped", ResponseJson.newObject().put("sales", 0)));
+        }
         if (update.missed() > 0) {
             listener.send("id: " + update.end() + "\n"
                     + formatEvent("skipped", ResponseJson.newObject().put("sales", update.missed())));

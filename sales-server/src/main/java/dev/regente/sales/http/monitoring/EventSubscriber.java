@@ -26,6 +26,8 @@ public final class EventSubscriber {
     final Optional<Value.Bytes> managerSession;
     /** The position of the last recorded sale and the last voided sale that were sent to the client. */
     volatile EventId position;
+    /** Null unless the client is a manager. */
+    volatile ImportChangeDetector importChanges;
     /** The number of the last election event sent; see {@link RecentElectionEvents}. */
     volatile long lastElectionEvent;
 
