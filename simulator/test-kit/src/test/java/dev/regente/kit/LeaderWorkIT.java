@@ -101,11 +101,15 @@ class LeaderWorkIT {
         Trial(TaskHost host, int seed) {
             this.host = host;
             random = new SplittableRandom(seed);
-            behaviour = Behaviour.values()[random.nextInt(Behaviour.values().length)];
+            behaviour = draw(Behaviour.values());
             hasSlowHook = random.nextBoolean() || behaviour == Behaviour.RETURNS;
             // An error ends a simulation.
             hasBrokenHook = random.nextInt(4) == 0 && !(host instanceof SimulatedTaskHost);
             history.add("seed " + seed + " " + behaviour);
+        }
+
+        private <T> T draw(T[] choices) {
+            return choices[random.nextInt(choices.length)];
         }
 
         void check() {
@@ -146,7 +150,7 @@ class LeaderWorkIT {
             List<Cause> causes =
                     new ArrayList<>(holdsCleanUp && random.nextInt(5) == 0 ? REPEATED_PREEMPTION : List.of());
             for (int size = random.nextInt(1, 6); causes.size() < size; ) {
-                Cause cause = Cause.values()[random.nextInt(Cause.values().length)];
+                Cause cause = draw(Cause.values());
                 boolean isPossible =
                         switch (cause) {
                             case LIMIT -> holdsCleanUp && !causes.isEmpty();
@@ -176,7 +180,7 @@ class LeaderWorkIT {
         }
 
         private void awaitReaction(Run run) {
-            await("the task reacts", () -> holdsCleanUp && !hasSlowHook ? run.hasLeftLoop : run.hasReturned);
+            await("the task reacts", () -> (holdsCleanUp && !hasSlowHook) ? run.hasLeftLoop : run.hasReturned);
         }
 
         private Run awaitWork() {

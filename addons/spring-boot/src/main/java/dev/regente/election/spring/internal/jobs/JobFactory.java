@@ -80,7 +80,7 @@ public final class JobFactory {
                     && (schedule.hasOtherSchedules() || !schedule.slots().isEmpty());
             method.setGroup(groups.getOrCreate(group == null ? "" : group, isScheduled));
             setSilenceLimit(method, method.longRuns()::setLimit);
-            schedule.fixedDelays().stream()
+            schedule.repeatDelays().stream()
                     .min(Duration::compareTo)
                     .map(FirstRun::new)
                     .ifPresent(method::setFirstRun);

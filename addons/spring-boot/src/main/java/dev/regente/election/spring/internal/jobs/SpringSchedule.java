@@ -31,10 +31,10 @@ import org.springframework.util.StringValueResolver;
  * @param initialDelay the initial delay that these schedules share
  * @param hasOtherSchedules whether there are also schedules without fixed times, such as {@code fixedDelay}, or with
  *     another initial delay
- * @param fixedDelays the delays of the schedules with {@code fixedDelay}
+ * @param repeatDelays the delays of the schedules with {@code fixedDelay}
  */
 public record SpringSchedule(
-        List<Schedule> slots, Duration initialDelay, boolean hasOtherSchedules, List<Duration> fixedDelays) {
+        List<Schedule> slots, Duration initialDelay, boolean hasOtherSchedules, List<Duration> repeatDelays) {
 
     static Set<Scheduled> findAnnotations(Method method) {
         return AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
@@ -52,7 +52,7 @@ public record SpringSchedule(
     public static SpringSchedule of(Method method, Object bean, StringValueResolver properties) {
         List<Schedule> slots = new ArrayList<>();
         Set<Duration> delays = new HashSet<>();
-        List<Duration> fixedDelays = new ArrayList<>();
+        List<Duration> repeatDelays = new ArrayList<>();
         boolean others = false;
         for (Scheduled annotation : findAnnotations(method)) {
             ScheduledTaskRegistrar tasks = new ScheduledTaskRegistrar();
@@ -75,11 +75,11 @@ public record SpringSchedule(
             } else {
                 // A disabled cron expression ("-") creates no task, and does not count as a schedule.
                 others |= tasks.hasTasks();
-                tasks.getFixedDelayTaskList().forEach(task -> fixedDelays.add(task.getIntervalDuration()));
+                tasks.getFixedDelayTaskList().forEach(task -> repeatDelays.add(task.getIntervalDuration()));
             }
         }
         Duration delay = delays.isEmpty() ? Duration.ZERO : delays.iterator().next();
-        return new SpringSchedule(slots, delay, others || delays.size() > 1, fixedDelays);
+        return new SpringSchedule(slots, delay, others || delays.size() > 1, repeatDelays);
     }
 
     private static Schedule toSchedule(Trigger trigger) {
