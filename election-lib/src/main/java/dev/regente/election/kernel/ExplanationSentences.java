@@ -161,7 +161,9 @@ final class ExplanationSentences {
         if (getDetail("because").startsWith(notCandidate)) {
             return "this node is not a candidate, because "
                     + describeReason(getDetail("because").substring(notCandidate.length()));
-        } else if (hasDetail("voters") || hasDetail("because") || hasDetail(Explanation.NON_VOTING)) {
+        } else if (hasDetail(Explanation.NON_VOTING)) {
+            return "this node knows of none";
+        } else if (hasDetail("voters") || hasDetail("because")) {
             return "no candidate has the votes of a majority. If that lasts, ask each voter whether it can vote";
         }
         return describeLeaseStore();
