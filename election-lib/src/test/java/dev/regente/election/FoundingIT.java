@@ -550,7 +550,7 @@ class FoundingIT {
         awaitReady(1, 2, 3);
         stopAll();
         try (StoppedNode node = new StoppedNode(data(1))) {
-            node.forceAlone(node.listMembers().get(0));
+            node.forceAlone(node.votes().listMembers().get(0));
         }
         Election forced = start(1, peers(1), ElectionBuilder::restored);
         awaitNotReady(start(2, peers(1, 2), ElectionBuilder::restored), "has dropped it");

@@ -245,7 +245,7 @@ class ReleasedDataIT {
         }
         stopped.close();
         try (StoppedNode node = new StoppedNode(dir.resolve("stopped/n1"))) {
-            node.forceAlone(node.listMembers().get(0));
+            node.forceAlone(node.votes().listMembers().get(0));
         }
         Election revived = startOrders("stopped", 1, peers);
         await(() -> fresh.stream().allMatch(node -> Health.whyNotReady(node).isEmpty()), revived::explain);

@@ -101,7 +101,7 @@ class EditedPeersIT {
                 cluster.nodes.keySet().forEach(cluster::stop);
             }
             try (StoppedNode node = new StoppedNode(directory.resolve("n1"))) {
-                node.forceAlone(node.listMembers().get(0));
+                node.forceAlone(node.votes().listMembers().get(0));
             }
             startFirst(cluster, 1);
             sell(cluster, 2);
