@@ -475,7 +475,7 @@ class NodePartsIT {
         first.awaitSeen(FoundingHost.NO_REPORT);
         n1.run(() -> List.of(0xaL, 0xbL).forEach(step -> first.host.setLineage(new Lineage(List.of(step)), false)));
         n1.awaitEvent("down n2");
-        n1.run(() -> first.host.changeVoters(Roster.of(1), "1", Map.of()));
+        n1.run(() -> first.host.changeVoters(Roster.of(1), Map.of()));
         assertThat(n1.read(n1.host::describeLinks)).isEmpty();
     }
 

@@ -171,7 +171,7 @@ class ReleasedDataIT {
                 .as("the last sale is only in the log")
                 .isEqualTo(28);
         try (StoppedNode stopped = new StoppedNode(dir.resolve("stopped"))) {
-            stopped.forceAlone(stopped.listMembers().get(0));
+            stopped.forceAlone(stopped.votes().listMembers().get(0));
         }
         try (SalesNode node = start("stopped")) {
             assertThat(logIn(LUCAS, "demo")).isNotEmpty();
