@@ -100,24 +100,25 @@ class TermRecordLimitsTest {
         assertThat(knownDisks()).contains(NodeId.of(4), NodeId.of(id - 2), NodeId.of(169));
     }
 
-    @Test
-    void clusterThatBeganLargeReturnsToItsSizeAtAnyAge() {
-        for (int id = 4; id < 25; id++) {
+    @ParameterizedTest
+    @ValueSource(ints = {25, 30})
+    void clusterThatBeganLargeReturnsToItsSizeAtAnyAge(int size) {
+        for (int id = 4; id < size; id++) {
             members.add(new Configuration.Member(NodeId.of(id), Roster.Role.OBSERVER, 0, "a".repeat(15), 0));
         }
-        members.add(member(25, Roster.Role.VOTER, 15));
+        members.add(member(size, Roster.Role.VOTER, 15));
         TermRecord record = ScriptedKernel.admitted();
-        for (int id = 4; id <= 25; id++) {
+        for (int id = 4; id <= size; id++) {
             record = record.with(record.disk().withPeer(NodeId.of(id), Long.MAX_VALUE - id, 0));
         }
         node.start(record.with(new Configuration(1, 0, members)).withAck(1, ScriptedKernel.N3, 0));
         long term = node.campaign(1, 2);
         List.of(1, 2).forEach(peer -> node.receive(peer, new ElectionMessage.VoteGranted(node.boot(), term)));
         List.of(1, 2).forEach(peer -> node.acknowledge(peer, term));
-        members.remove(24);
+        members.remove(size - 1);
         assertThat(change()).isEmpty();
 
-        for (int id = 26; id < 100; id++) {
+        for (int id = size + 1; id < 100; id++) {
             assertThat(change(member(id, Roster.Role.OBSERVER, 15)))
                     .as("node " + id)
                     .isEmpty();
