@@ -18,8 +18,16 @@ import java.util.TreeSet;
  * One run of {@code verdicts/table.txt}, with one kind of kernel.
  *
  * @param line the line of the table; 0 for a check that the table does not list for this kind
+ * @param isIdle whether the run passes with a line that did nothing
  */
-record VerdictRow(int line, String expectation, Verdict verdict, String kind, String search, List<String> changes) {
+record VerdictRow(
+        int line,
+        String expectation,
+        Verdict verdict,
+        boolean isIdle,
+        String kind,
+        String search,
+        List<String> changes) {
     private static final String SCRIPT = ", settings: { n3: elect-1 follow-3 }";
 
     /** The {@code cluster} of each kind of kernel. */
@@ -69,18 +77,19 @@ record VerdictRow(int line, String expectation, Verdict verdict, String kind, St
                 expectation = cells[0];
                 continue;
             }
-            Verdict verdict = Verdict.valueOf(cells[0].toUpperCase(Locale.ROOT));
+            boolean isIdle = cells[0].equals("idle");
+            Verdict verdict = isIdle ? Verdict.PASSES : Verdict.valueOf(cells[0].toUpperCase(Locale.ROOT));
             List<String> changes = cells[3].isEmpty()
                     ? List.of()
                     : List.of(cells[3].replace("settings.", "cluster.settings.").split("; "));
             for (String kind : cells[1].replace("own", "java process").split(" ", -1)) {
-                rows.add(new VerdictRow(i + 1, expectation, verdict, kind, cells[2], changes));
+                rows.add(new VerdictRow(i + 1, expectation, verdict, isIdle, kind, cells[2], changes));
             }
         }
         for (String check : listChecks()) {
             for (String kind : new TreeSet<>(KINDS.keySet())) {
                 if (rows.stream().noneMatch(row -> row.expectation.equals(check) && row.kind.equals(kind))) {
-                    rows.add(new VerdictRow(0, check, Verdict.REFUSED, kind, "unchecked", List.of()));
+                    rows.add(new VerdictRow(0, check, Verdict.REFUSED, false, kind, "unchecked", List.of()));
                 }
             }
         }

@@ -11,6 +11,8 @@ import dev.regente.kit.KernelRuns;
 import dev.regente.kit.KernelTest;
 import dev.regente.sim.cli.SimCommand;
 import dev.regente.sim.process.KernelProgramRegistry;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Programs;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,11 +82,20 @@ class VerdictTableIT {
         assertThat(output)
                 .contains(
                         switch (row.verdict()) {
-                            case PASSES -> "as expected: ";
+                            case PASSES -> row.isIdle() ? "what was checked held" : "all held";
                             case FAILS -> "NOT AS EXPECTED: ";
                             case REFUSED -> " cannot be checked: ";
                         });
         expectReason(row);
+        if (row.isIdle()) {
+            assertThat(output).containsPattern("(NOT CHECKED|did not happen|never reached): .*; \\w");
+            assertThat(sim(List.of("run", file, "--strict"))).isEqualTo(Verdict.FAILS);
+            assertThat(sim(List.of("sweep", file, "--strict", "--seeds=1..1", "--jobs=1", "--out=" + folder)))
+                    .isEqualTo(Verdict.FAILS);
+            assertThat(output).contains("NOT CHECKED in any run: ");
+        } else if (row.verdict() == Verdict.PASSES) {
+            assertThat(output).contains("as expected: ");
+        }
         if (row.verdict() != Verdict.REFUSED) {
             expect(row, "replay", recording);
             assertThat(output).contains("identical to the recording");
@@ -108,6 +120,23 @@ class VerdictTableIT {
         }
     }
 
+    @Test
+    void eachCheckAndEachKindOfFaultHasAnIdleRow() throws IOException {
+        List<VerdictRow> idle =
+                VerdictRow.readAll().stream().filter(VerdictRow::isIdle).toList();
+        List<Class<?>> missed = new ArrayList<>();
+        idle.stream()
+                .filter(row -> row.expectation().equals("sometimes: [up(2)]"))
+                .flatMap(row -> new ScenarioRun(row.createScenario()).run().missedFaults().stream())
+                .forEach(each -> missed.add(each.fault().getClass()));
+
+        assertThat(idle).extracting(VerdictRow::expectation).containsAll(VerdictRow.listChecks());
+        assertThat(missed)
+                .containsAll(Stream.of(Fault.class.getDeclaredClasses())
+                        .filter(Class::isRecord)
+                        .toList());
+    }
+
     private void expectReason(VerdictRow row) {
         if (row.verdict() == Verdict.FAILS && row.expectation().startsWith("eventually")) {
             assertThat(output).contains(" the deadline, ");
@@ -120,6 +149,10 @@ class VerdictTableIT {
         if (row.search().startsWith("same")) {
             Stream.of(row.search().split(" ")).skip(1).forEach(command::add);
             expect(row, command.toArray(String[]::new));
+            if (row.verdict() == Verdict.PASSES && row.expectation().startsWith("always")) {
+                command.add("--strict");
+                assertThat(sim(command)).as("%s", output).isEqualTo(row.isIdle() ? Verdict.FAILS : Verdict.PASSES);
+            }
         } else if (row.search().equals("unchecked")) {
             command.add("--depth=1");
             assertThat(sim(command)).as("%s", output).isNotEqualTo(Verdict.REFUSED);

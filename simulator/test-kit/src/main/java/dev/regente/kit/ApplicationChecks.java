@@ -48,17 +48,14 @@ final class ApplicationChecks<R> implements Checker {
             processes.forEach((node, process) -> stoppingAfterFaults.put(node, process.findStoppingRun()));
         }
         if (SimulatedCluster.SERVER.equals(occurrence.part())) {
-            goals.invariants().forEach((name, holds) -> {
-                if (!holds.test(resource)) {
-                    report.takeSnapshot();
-                    world.violation(
-                            name,
-                            occurrence.node(),
-                            occurrence.notices().isEmpty()
-                                    ? "after a call of your code"
-                                    : "after " + occurrence.notices().get(0));
-                }
-            });
+            goals.invariants().forEach((name, holds) -> Invariants.findFailure(holds, resource)
+                    .ifPresent(thrown -> {
+                        report.takeSnapshot();
+                        Object cause = occurrence.notices().isEmpty()
+                                ? "a call of your code"
+                                : occurrence.notices().get(0);
+                        world.violation(name, occurrence.node(), "after " + cause + thrown);
+                    }));
         }
     }
 
@@ -82,6 +79,9 @@ final class ApplicationChecks<R> implements Checker {
                                 + MORE_TIME);
             }
         });
+        String advice = processes.values().stream().anyMatch(ApplicationKernel::hasTaskReturned)
+                ? ". The leader's whileLeader task has returned, and starts again only with a new leadership"
+                : MORE_TIME;
         goals.progress().forEach((name, measure) -> {
             long now = measure.applyAsLong(resource);
             if (now <= measuresAfterFaults.get(name)) {
@@ -89,7 +89,7 @@ final class ApplicationChecks<R> implements Checker {
                         name,
                         null,
                         "the work has not gone on: the measure was " + measuresAfterFaults.get(name)
-                                + " when the faults ended, and is " + now + MORE_TIME);
+                                + " when the faults ended, and is " + now + advice);
             }
         });
     }

@@ -121,7 +121,7 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
         startTimer(timer, task.periodNanos() - (host.now() - task.firstNanos()) % task.periodNanos());
         if (!rounds.containsValue(timer)
                 && writes.stream().noneMatch(write -> write.task().equals(timer))) {
-            waits.start(() -> {
+            waits.start(timer, () -> {
                 rounds.put(Thread.currentThread(), timer);
                 runUntilRefused(task.code());
                 rounds.remove(Thread.currentThread());
@@ -157,13 +157,13 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
         }
     }
 
-    private static void runUntilRefused(Runnable code) {
+    private void runUntilRefused(Runnable code) {
         try {
             code.run();
         } catch (NotLeaderException expected) {
             // This is how runIfLeader and Lead.execute end on a follower.
         } catch (RuntimeException e) {
-            if (TaskThreads.current() == null || !SimulatedLeaderTask.isCausedByFault(e)) {
+            if (!shared.thread().usage().waits || !SimulatedLeaderTask.isCausedByFault(e)) {
                 throw e;
             }
         }
@@ -218,6 +218,7 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
 
     <T extends @Nullable Object> T callResource(Object value, Function<? super R, ? extends T> operation) {
         TaskThreads.Task caller = waits.requireTask();
+        shared.thread().usage().callsResource = true;
         WriteNotice begun =
                 new WriteNotice(WriteNotice.Stage.CALL_BEGUN, id.number(), host.now(), String.valueOf(value));
         host.publish(begun);
@@ -274,7 +275,14 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
     }
 
     void sleepInVirtualTime(Duration time) throws InterruptedException {
+        // A sleep without end only waits for the stop.
+        recordWait(time.compareTo(LONGEST_WAIT) < 0 ? toNanos(time) : 0);
         waits.sleep(toNanos(time));
+    }
+
+    private void recordWait(long nanos) {
+        Usage usage = shared.thread().usage();
+        usage.longestWaitNanos = Math.max(usage.longestWaitNanos, nanos);
     }
 
     private static long toNanos(Duration time) {
@@ -288,7 +296,8 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
         if (hasStarted || leaderTask != null) {
             throw new IllegalStateException("an election has one whileLeader task: call whileLeader once, in onStart");
         }
-        shared.thread().require(SimulationThread.Feature.WAITS, SimulationThread.Feature.CONSENT);
+        shared.thread().requireConsent();
+        shared.thread().usage().waits = true;
         leaderTask = new SimulatedLeaderTask(task, toNanos(limit), election, waits, notice -> host().publish(notice));
         election.setTaskStart(leaderTask::begin);
     }
@@ -297,6 +306,11 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
     @Nullable
     Object findStoppingRun() {
         return leaderTask == null ? null : leaderTask.findStoppingRun();
+    }
+
+    /** Returns whether this node leads, and its {@code whileLeader} task has returned. */
+    boolean hasTaskReturned() {
+        return leaderTask != null && leaderTask.hasReturned() && election.isElected();
     }
 
     void crash() {
@@ -312,12 +326,14 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
         if (tasks.containsKey(timer)) {
             timer += "-" + (tasks.size() + 1);
         }
+        recordWait(period.toNanos());
         tasks.put(timer, new Task(period.toNanos(), host().now(), task));
         startTimer(timer, period.toNanos());
     }
 
     @Override
     public <T> void onCall(Class<T> type, Consumer<? super T> handler) {
+        shared.thread().usage().handlesCalls = true;
         handlers.add(new CallHandler(type, value -> handler.accept(type.cast(value))));
     }
 

@@ -71,7 +71,7 @@ record ApplicationSystem<R>(
                         (node, notice, nanos) ->
                                 processes.get(node).simulatedElection().onNotice(notice, nanos),
                         notice -> List.of(),
-                        hasVoters && thread.has(SimulationThread.Feature.CONSENT),
+                        hasVoters && thread.hasConsent(),
                         Set.of(),
                         Optional.empty(),
                         List.of(() -> checks, () -> crashes),

@@ -15,6 +15,7 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.election.ElectionChecks;
 import dev.regente.sim.election.ElectionProgram;
 import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.property.Evidence;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
@@ -155,6 +156,16 @@ record ElectionWithServerSystem(
             @Override
             public void changeMembers(Simulation simulation, List<NodeId> voters) {
                 election.changeMembers(simulation, voters);
+            }
+
+            @Override
+            public void addKnownEvents(Evidence evidence) {
+                election.addKnownEvents(evidence);
+            }
+
+            @Override
+            public boolean ignoresWorkload() {
+                return election.ignoresWorkload();
             }
 
             @Override

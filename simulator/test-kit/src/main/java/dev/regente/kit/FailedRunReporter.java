@@ -28,8 +28,17 @@ final class FailedRunReporter {
     private static final Set<String> TEST_ANNOTATIONS =
             Set.of("Property", "Example", "Test", "ParameterizedTest", "RepeatedTest");
     private static final Set<String> PASSED_REPLAYS = ConcurrentHashMap.newKeySet();
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     private FailedRunReporter() {}
+
+    /** Prints a warning, unless an earlier try of the calling test has printed one on this topic. */
+    static void warnOnce(String topic, String warning) {
+        String test = findCallingTest();
+        if (WARNED.add(test + " " + topic)) {
+            System.err.println("WARNING: " + (test.isEmpty() ? "" : test + ": ") + warning);
+        }
+    }
 
     /**
      * Saves a failed run to a file. Returns a message with the violated check, the commands that replay the run, and

@@ -14,6 +14,7 @@ import dev.regente.sim.shrink.ScenarioSimplifier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -44,6 +45,14 @@ public final class FaultScenario {
         return plan.faultsEndNanos();
     }
 
+    Scenario.Cluster cluster() {
+        return scenario.cluster();
+    }
+
+    boolean hasOperations() {
+        return operations.intervalNanos() > 0;
+    }
+
     /** Returns the nodes, with ids from 1. */
     public List<NodeId> nodes() {
         return scenario.cluster().ids();
@@ -64,7 +73,7 @@ public final class FaultScenario {
      * that you have written directly for the simulator.
      */
     public Observations check(SystemUnderTest system) {
-        if (operations.intervalNanos() > 0) {
+        if (hasOperations()) {
             throw new IllegalStateException(
                     "this scenario has client operations, which need a server: run this scenario with SimulatedCluster.of(scenario)"
                             + " or SimulatedApplication.of(scenario, ...)");
@@ -92,6 +101,10 @@ public final class FaultScenario {
         if (!result.outcome().held()) {
             throw createFailureError(system, result);
         }
+        Map<String, String> idle = result.outcome().idleLines();
+        idle.remove(new Fault.Heal(faultsEndNanos()).text()); // the generator's own repair
+        idle.forEach((line, why) -> FailedRunReporter.warnOnce(
+                line, "NOT CHECKED with seed " + seed() + " (further seeds are not listed): " + line + "; " + why));
         return result.observations();
     }
 

@@ -239,6 +239,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
 
     /**
      * Generates the scenario for the given seed. The same settings, seed and version of Regente give the same scenario.
+     *
+     * @throws IllegalArgumentException if none of the chosen kinds of fault applies to the cluster
      */
     public FaultScenario draw(long seed) {
         ScenarioGenerator draw = new ScenarioGenerator(seed, kinds, duration.toNanos(), changesLease);

@@ -7,6 +7,7 @@ import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
 import java.io.IOException;
@@ -122,7 +123,8 @@ public final class KernelRuns {
     /**
      * Runs every seed and passes each outcome to the consumer, for your own checks and measurements. The consumer is
      * not called while a single run is being replayed with {@code -Dregente.replay=FILE}. Prints a warning for each
-     * expectation that a run did not test, such as a {@code leads-to} whose trigger never occurred.
+     * expectation that a run did not test, such as a {@code leads-to} whose trigger never occurred, and for each
+     * fault that hit nothing in any run.
      *
      * @throws AssertionError at the first run that fails
      */
@@ -130,7 +132,8 @@ public final class KernelRuns {
         if (replayIfRequested()) {
             return;
         }
-        Map<String, Integer> unchecked = new TreeMap<>();
+        Map<String, Integer> idleRuns = new TreeMap<>();
+        Map<String, String> reasons = new TreeMap<>();
         for (long seed = firstSeed; seed < firstSeed + runs; seed++) {
             ScenarioRun run = new ScenarioRun(scenario.withSeed(seed));
             ScenarioRun.Outcome outcome = HandlerWatchdog.callUncheckedWithTimeLimit(run::run);
@@ -144,10 +147,15 @@ public final class KernelRuns {
                                 test,
                                 file -> List.of(FailedRunReporter.formatReplayCommand(kernel, file)))));
             }
-            outcome.unchecked().stream().distinct().forEach(text -> unchecked.merge(text, 1, Integer::sum));
+            reasons.putAll(outcome.idleLines());
+            outcome.idleLines().keySet().forEach(line -> idleRuns.merge(line, 1, Integer::sum));
             each.accept(outcome);
         }
-        unchecked.forEach((text, count) -> System.err.println("WARNING: NOT CHECKED in " + count + " of " + runs
-                + " runs of " + kernel.getSimpleName() + ": " + text));
+        scenario.faults()
+                .forEach(
+                        fault -> idleRuns.computeIfPresent(fault.text(), (line, count) -> count < runs ? null : count));
+        idleRuns.forEach((text, count) -> System.err.println(
+                "WARNING: NOT CHECKED in " + count + " of " + runs + " runs of " + kernel.getSimpleName() + ": "
+                        + NodeLabels.of(scenario).relabelText(text + "; " + reasons.get(text))));
     }
 }

@@ -23,9 +23,8 @@ record NoticeInvariant<N extends Notice>(String name, Class<N> type, Predicate<L
                 .filter(type::isInstance)
                 .forEach(notice -> {
                     history.add(type.cast(notice));
-                    if (!holds.test(Collections.unmodifiableList(history))) {
-                        world.violation(name, occurrence.node(), "after " + notice);
-                    }
+                    Invariants.findFailure(holds, Collections.unmodifiableList(history))
+                            .ifPresent(thrown -> world.violation(name, occurrence.node(), "after " + notice + thrown));
                 });
     }
 
@@ -58,9 +57,17 @@ record NoticeInvariant<N extends Notice>(String name, Class<N> type, Predicate<L
         List<N> all = new ArrayList<>(earlier);
         all.add(next);
         try {
-            return !holds.test(all) && (earlier.isEmpty() || holds.test(earlier));
-        } catch (RuntimeException | AssertionError e) {
+            return !passes(all) && (earlier.isEmpty() || passes(earlier));
+        } catch (RuntimeException e) {
             return false; // the condition was written for complete histories
+        }
+    }
+
+    private boolean passes(List<N> history) {
+        try {
+            return holds.test(history);
+        } catch (AssertionError e) {
+            return false;
         }
     }
 }

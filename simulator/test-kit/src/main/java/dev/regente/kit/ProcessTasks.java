@@ -4,7 +4,6 @@ import dev.regente.election.kernel.Host;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Starts the {@linkplain TaskThreads tasks} of one simulated process, and lets them wait on its timers. */
 final class ProcessTasks {
@@ -18,20 +17,23 @@ final class ProcessTasks {
         this.host = host;
     }
 
-    /** Runs code until it waits or ends. Returns its task, or null if this simulation needs no threads. */
-    TaskThreads.@Nullable Task start(Runnable code) {
-        if (!simulation.has(SimulationThread.Feature.WAITS)) {
-            code.run();
-            return null;
-        }
-        TaskThreads.Task task = simulation.tasks().create(this);
+    /** Runs code until it waits or ends. Each lambda expression that is passed here keeps its own thread. */
+    TaskThreads.Task start(Runnable code) {
+        return start(code.getClass(), code);
+    }
+
+    /** Runs code until it waits or ends, on the thread of the given source. */
+    TaskThreads.Task start(Object source, Runnable code) {
+        TaskThreads.Task task = simulation.tasks().create(this, source);
         task.start(code);
         return task;
     }
 
     /** Returns the calling task, and refuses code that cannot wait. */
     TaskThreads.Task requireTask() {
-        simulation.require(SimulationThread.Feature.WAITS);
+        simulation.requireCurrent();
+        simulation.throwIfEnded();
+        simulation.usage().waits = true;
         TaskThreads.Task task = TaskThreads.current();
         if (task == null) {
             throw simulation.refuse("call and sleep cannot be used in onStart itself, or inside another call or write");

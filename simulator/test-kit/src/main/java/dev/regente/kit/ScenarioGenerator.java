@@ -14,6 +14,7 @@ import dev.regente.sim.scenario.Target;
 import dev.regente.sim.scenario.Units;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -54,11 +55,13 @@ final class ScenarioGenerator {
     private final long faultsEndNanos;
     private final Choices.Stream draw;
     private final Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
+    private final Set<FaultKind> allowed;
     private final boolean changesLease;
     private final boolean endsInLastingCut;
 
     ScenarioGenerator(long seed, Set<FaultKind> allowed, long faultsEndNanos, boolean changesLease) {
         this.changesLease = changesLease;
+        this.allowed = allowed;
         this.seed = seed;
         this.faultsEndNanos = faultsEndNanos;
         this.draw = Choices.unrecorded(seed).stream("scenario");
@@ -118,9 +121,17 @@ final class ScenarioGenerator {
         Scenario.Cluster cluster = scenario.cluster();
         boolean isLibrary = !cluster.safety().equals("classic")
                 && AlgorithmCatalog.find(cluster).isEmpty();
-        if (!isLibrary
-                || cluster.algorithm().equals("database")
-                || cluster.ids().size() < 3) {
+        List<FaultKind> applicable = listApplicableKinds(scenario, isLibrary);
+        if (applicable.isEmpty() && scenario.faults().isEmpty()) {
+            throw new IllegalArgumentException("none of the faults " + allowed + " applies to "
+                    + cluster.ids().size()
+                    + " nodes with " + cluster.algorithm() + " at " + cluster.safety()
+                    + ", so the property would meet no fault; add another FaultKind to faults(...)");
+        }
+        if (Collections.disjoint(kinds, applicable)) {
+            kinds.addAll(applicable);
+        }
+        if (!applicable.contains(FaultKind.MEMBER_CHANGE)) {
             kinds.remove(FaultKind.MEMBER_CHANGE);
         }
         if (isLibrary
@@ -148,6 +159,22 @@ final class ScenarioGenerator {
         List<FaultKind> injected =
                 kinds.stream().filter(kind -> !CONDITIONS.contains(kind)).toList();
         return new FaultScenario(whole, new FaultInjector.Plan(injected, faultsEndNanos, endsInLastingCut), operations);
+    }
+
+    private List<FaultKind> listApplicableKinds(Scenario scenario, boolean isLibrary) {
+        int nodes = scenario.cluster().ids().size();
+        return allowed.stream()
+                .filter(kind -> switch (kind) {
+                    case MEMBER_CHANGE ->
+                        isLibrary && !scenario.cluster().algorithm().equals("database") && nodes >= 3;
+                    case LEADERSHIP_TRANSFER ->
+                        isLibrary
+                                && scenario.system().equals("election")
+                                && !scenario.workload().app().equals("register");
+                    case PARTITION, ONE_WAY_CUT, SLOW_LINK, UNRELIABLE_NETWORK -> nodes > 1;
+                    default -> true;
+                })
+                .toList();
     }
 
     private static Scenario applySettings(Scenario scenario, List<ScenarioSetting> settings) {

@@ -1,5 +1,7 @@
 package dev.regente.kit;
 
+import dev.regente.sim.algorithm.AlgorithmCatalog;
+import dev.regente.sim.scenario.Units;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,11 +47,17 @@ public final class SimulatedApplication<R> {
      * a crash loses all state that is not in the shared resource.
      */
     public SimulatedApplication<R> onStart(Consumer<SimulatedNode<R>> code) {
+        if (start != null) {
+            warn("a second onStart replaces the first one; put all code into one");
+        }
         start = code;
         return this;
     }
 
-    /** Adds a condition on the shared resource, which must hold after each call of your code and after each write. */
+    /**
+     * Adds a condition on the shared resource, which must hold after each call of your code and after each write. It is
+     * broken if it returns false or throws.
+     */
     public SimulatedApplication<R> invariant(String name, Predicate<? super R> holds) {
         if (invariants.putIfAbsent(name, holds) != null) {
             throw new IllegalArgumentException("there is already an invariant " + name + "; choose another name");
@@ -77,7 +85,8 @@ public final class SimulatedApplication<R> {
 
     /**
      * Runs the scenario, and returns the situations that occurred in it; a write or call counts as an {@link
-     * Observation#RESULT}. Warns on standard error if there is an invariant but no node wrote.
+     * Observation#RESULT}. Warns on standard error if there is an invariant but no node wrote, if a period or
+     * sleep outlasts the faults, or if a setting has no effect.
      *
      * @throws AssertionError if an invariant is broken, or your code throws anything but a {@link
      *     dev.regente.election.NotLeaderException} or the refusal or failure of a call;
@@ -90,14 +99,52 @@ public final class SimulatedApplication<R> {
         }
         ApplicationChecks.Goals<R> goals =
                 new ApplicationChecks.Goals<>(invariants, progress, scenario.faultsEndNanos());
-        Observations observations = SimulationThread.supervise(thread -> scenario.check(calls ->
-                new ApplicationSystem<>(resource, start, goals, failsCalls, calls, thread, new AtomicReference<>())));
-        if (!invariants.isEmpty() && observations.lacks(Observation.RESULT)) {
+        return SimulationThread.supervise(thread -> {
+            if (thread.hasConsent()) {
+                checkStepDown();
+            }
+            Observations observations = scenario.check(calls -> new ApplicationSystem<>(
+                    resource, start, goals, failsCalls, calls, thread, new AtomicReference<>()));
+            warnOfUntestedWork(thread.usage(), observations);
+            return observations;
+        });
+    }
+
+    /** A leader whose task has failed must step down, which the algorithms from the literature cannot do. */
+    private void checkStepDown() {
+        if (AlgorithmCatalog.find(scenario.cluster())
+                .filter(AlgorithmCatalog::isBuiltIn)
+                .isPresent()) {
+            String problem = "with " + scenario.cluster().algorithm() + ", a leader does not step down when its"
+                    + " whileLeader task fails, so the work may stop for good; use bully, ring or database";
+            if (!progress.isEmpty()) {
+                throw new IllegalArgumentException("progress cannot be checked: " + problem);
+            }
+            warn(problem);
+        }
+    }
+
+    private void warn(String warning) {
+        FailedRunReporter.warnOnce(start.getClass().getName() + warning, warning);
+    }
+
+    private void warnOfUntestedWork(Usage usage, Observations observations) {
+        if (usage.handlesCalls && !scenario.hasOperations()) {
+            warn("no handler of onCall runs, because the scenario has no calls; add FaultScenarios.calls(...)");
+        }
+        if (failsCalls && !usage.callsResource && observations.has(Observation.RESULT)) {
+            warn("failingCalls() had no effect: it fails only SimulatedNode.call, and no write");
+        }
+        if (usage.longestWaitNanos >= scenario.faultsEndNanos()) {
+            warn(
+                    "a period or sleep of your code outlasts the faults, which end after "
+                            + Units.formatDuration(scenario.faultsEndNanos())
+                            + ", so the work after it meets no fault; shorten it, or raise FaultScenarios.lasting(...) to several times its length");
+        } else if (!invariants.isEmpty() && observations.lacks(Observation.RESULT)) {
             System.err.println("WARNING: seed " + scenario.seed() + " did not test "
                     + String.join(", ", invariants.keySet())
                     + ", because no node wrote. If this warning appears for every seed, check that your code is called"
                     + " (SimulatedNode.every or onCall) and uses SimulatedNode.write or call.");
         }
-        return observations;
     }
 }

@@ -174,6 +174,10 @@ final class SimulatedElection implements LeaderElection {
         return requests;
     }
 
+    boolean isElected() {
+        return lease != null;
+    }
+
     void runNextCallback() {
         queuedCallbacks.remove().run();
     }

@@ -77,6 +77,10 @@ final class SimulatedLeaderTask {
         return current != null && current.isStopping ? current : null;
     }
 
+    boolean hasReturned() {
+        return current == null || current.busy == 0;
+    }
+
     void begin(Lead lead) {
         if (!lead.hasToken()) {
             throw new IllegalArgumentException("whileLeader needs the safety level tokens or leased");

@@ -1,7 +1,6 @@
 package dev.regente.kit;
 
-import java.util.Collections;
-import java.util.EnumSet;
+import dev.regente.sim.jvm.HandlerCall;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -32,38 +31,29 @@ final class SimulationThread {
     }
 
     /**
-     * What a simulation provides only to code that uses it, because threads are slow and consent changes the events of
-     * recorded runs. Neither can be added to a run that has begun, so the first use makes the try begin again.
+     * Makes a try begin again, with an election that asks before a transfer. Only code with a leader's task gets such
+     * an election, because it changes the events of recorded runs.
      */
-    enum Feature {
-        /** The user's code runs on {@link TaskThreads}. */
-        WAITS,
-        /** The election asks before a transfer. */
-        CONSENT
-    }
-
-    /** Ends a simulation that lacks a {@link Feature}. */
     @SuppressWarnings("serial")
     private static final class Restart extends Error {}
 
-    private final Set<Feature> features;
+    private final boolean hasConsent;
+    private final Usage usage = new Usage();
     private final TaskThreads tasks = new TaskThreads(this);
     private @Nullable Thread caller;
+    private @Nullable HandlerCall watched;
     private @Nullable Error refusal;
 
-    private SimulationThread(Set<Feature> features) {
-        this.features = features;
+    private SimulationThread(boolean hasConsent) {
+        this.hasConsent = hasConsent;
     }
 
     /** Runs simulations, and throws an {@code IllegalStateException} if a call of the user's code was refused. */
     static <T> T supervise(Function<SimulationThread, T> simulations) {
-        Set<Feature> features = EnumSet.noneOf(Feature.class);
-        while (true) {
-            try {
-                return supervise(new SimulationThread(features), simulations);
-            } catch (Restart e) {
-                // The missing feature has been added.
-            }
+        try {
+            return supervise(new SimulationThread(false), simulations);
+        } catch (Restart e) {
+            return supervise(new SimulationThread(true), simulations);
         }
     }
 
@@ -89,14 +79,18 @@ final class SimulationThread {
         return tasks;
     }
 
-    boolean has(Feature feature) {
-        return features.contains(feature);
+    Usage usage() {
+        return usage;
     }
 
-    void require(Feature... needed) {
+    boolean hasConsent() {
+        return hasConsent;
+    }
+
+    void requireConsent() {
         requireCurrent();
         synchronized (this) {
-            if (Collections.addAll(features, needed) && refusal == null) {
+            if (!hasConsent && refusal == null) {
                 refusal = new Restart();
             }
         }
@@ -111,6 +105,7 @@ final class SimulationThread {
 
     /** Runs the user's code on the current thread. */
     void call(Runnable code) {
+        watched = HandlerCall.forCurrentThread();
         setCaller(Thread.currentThread());
         try {
             code.run();
@@ -142,6 +137,9 @@ final class SimulationThread {
             Thread.interrupted(); // the interruption must not reach the test
         }
         caller = thread;
+        if (watched != null && thread != null) {
+            watched.continueOn(thread);
+        }
     }
 
     private synchronized void throwIfRefused() {
@@ -161,7 +159,7 @@ final class SimulationThread {
         }
     }
 
-    private static Optional<String> describeWait(StackTraceElement[] stack) {
+    static Optional<String> describeWait(StackTraceElement[] stack) {
         int user = 0;
         while (user < stack.length && "java.base".equals(stack[user].getModuleName())) {
             user++;

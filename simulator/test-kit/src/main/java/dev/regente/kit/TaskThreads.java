@@ -1,19 +1,25 @@
 package dev.regente.kit;
 
+import dev.regente.sim.jvm.KernelStackFrames;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each piece of the user's code that waits in virtual time a thread, which only keeps its stack. The simulation
- * stands still while such a task runs, and the task stands still otherwise, so a run is as deterministic as on one thread.
+ * Gives each source of the user's code, such as one {@code every} of one process, a thread of its own, so that locks
+ * and thread-locals behave the same in each run. The simulation stands still while a task runs, and the task
+ * stands still otherwise, so a run is as deterministic as on one thread.
  */
 final class TaskThreads implements AutoCloseable {
     private static final int MAX_TASKS = 1_000;
@@ -25,12 +31,10 @@ final class TaskThreads implements AutoCloseable {
     private final SimulationThread simulation;
     private final List<Task> tasks = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
-    private final ExecutorService pool = Executors.newCachedThreadPool(code -> {
-        Thread thread = new Thread(code, "regente-simulated-task");
-        thread.setDaemon(true);
-        threads.add(thread);
-        return thread;
-    });
+    private final Map<Source, ExecutorService> executors = new ConcurrentHashMap<>();
+
+    /** @param number tells apart the tasks of one source that overlap, such as the handlers of several calls */
+    private record Source(Object process, Object name, int number) {}
 
     /** Unwinds a task whose process or run has ended. */
     @SuppressWarnings("serial")
@@ -42,7 +46,7 @@ final class TaskThreads implements AutoCloseable {
 
     /** One call of the user's code. */
     final class Task {
-        private final Object process;
+        private final Source source;
         private final Semaphore mayRun = new Semaphore(0);
         private final Semaphore hasYielded = new Semaphore(0);
         private volatile @Nullable Thread thread;
@@ -52,27 +56,29 @@ final class TaskThreads implements AutoCloseable {
         private int crashes;
         private @Nullable Throwable failure;
 
-        private Task(Object process) {
-            this.process = process;
+        private Task(Source source) {
+            this.source = source;
         }
 
         /** Runs the code until it waits or ends, and throws what it throws. */
         void start(Runnable code) {
-            pool.execute(() -> {
-                thread = Thread.currentThread();
-                CURRENT.set(this);
-                try {
-                    simulation.setCaller(thread);
-                    code.run();
-                } catch (Throwable e) {
-                    failure = e;
-                } finally {
-                    CURRENT.remove();
-                    simulation.setCaller(null);
-                    tasks.remove(this);
-                    hasYielded.release();
-                }
-            });
+            executors
+                    .computeIfAbsent(source, any -> Executors.newSingleThreadExecutor(TaskThreads.this::createThread))
+                    .execute(() -> {
+                        thread = Thread.currentThread();
+                        CURRENT.set(this);
+                        try {
+                            simulation.setCaller(thread);
+                            code.run();
+                        } catch (Throwable e) {
+                            failure = e;
+                        } finally {
+                            CURRENT.remove();
+                            simulation.setCaller(null);
+                            tasks.remove(this);
+                            hasYielded.release();
+                        }
+                    });
             awaitYieldAndRethrow();
         }
 
@@ -124,13 +130,26 @@ final class TaskThreads implements AutoCloseable {
 
         @SuppressWarnings("deprecation") // Thread.threadId() needs Java 19
         private void refuseIfDeadlocked() {
-            ThreadInfo info =
-                    thread == null ? null : ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
+            ThreadInfo info = thread == null
+                    ? null
+                    : ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId(), Integer.MAX_VALUE);
             if (info != null
                     && tasks.stream()
                             .anyMatch(other -> other.isSuspended && other.thread.getId() == info.getLockOwnerId())) {
                 throw simulation.refuse("a task needs the lock " + info.getLockName()
+                        + KernelStackFrames.findUserFrame(info.getStackTrace())
+                                .map(line -> " at " + line)
+                                .orElse("")
                         + ", which another task holds during a call or sleep");
+            }
+            // The interruption by the sampler does not end a wait such as CompletableFuture.join.
+            if (info != null && info.getThreadState() == Thread.State.WAITING) {
+                SimulationThread.describeWait(thread.getStackTrace())
+                        .filter(wait -> tasks.contains(this))
+                        .ifPresent(wait -> {
+                            threads.remove(thread);
+                            throw simulation.refuse(wait);
+                        });
             }
         }
 
@@ -152,11 +171,25 @@ final class TaskThreads implements AutoCloseable {
         this.simulation = simulation;
     }
 
-    Task create(Object process) {
+    private Thread createThread(Runnable code) {
+        Thread thread = new Thread(code, "regente-simulated-task");
+        thread.setDaemon(true);
+        threads.removeIf(each -> each.getState() == Thread.State.TERMINATED);
+        threads.add(thread);
+        return thread;
+    }
+
+    /** Creates a task on the first idle thread that the process has for the source with this name. */
+    Task create(Object process, Object name) {
         if (tasks.size() >= MAX_TASKS) {
             throw simulation.refuse("more than " + MAX_TASKS + " tasks wait at once");
         }
-        Task task = new Task(process);
+        Set<Source> busy = tasks.stream().map(task -> task.source).collect(Collectors.toSet());
+        Source source = new Source(process, name, 0);
+        while (busy.contains(source)) {
+            source = new Source(process, name, source.number() + 1);
+        }
+        Task task = new Task(source);
         tasks.add(task);
         return task;
     }
@@ -174,10 +207,11 @@ final class TaskThreads implements AutoCloseable {
         }
     }
 
-    /** Unwinds the tasks of the matching processes, one after the other. */
+    /** Unwinds the tasks of the matching processes, one after the other, and ends their threads. */
     void unwind(Predicate<Object> processes) {
-        List<Task> ending =
-                tasks.stream().filter(task -> processes.test(task.process)).toList();
+        List<Task> ending = tasks.stream()
+                .filter(task -> processes.test(task.source.process()))
+                .toList();
         ending.forEach(task -> task.hasCrashed = true);
         for (Task task : ending) {
             if (task.isSuspended) {
@@ -186,6 +220,10 @@ final class TaskThreads implements AutoCloseable {
                 task.awaitYield();
             }
         }
+        executors.keySet().stream()
+                .filter(source -> processes.test(source.process()))
+                .toList()
+                .forEach(source -> executors.remove(source).shutdown());
     }
 
     /** Ends all tasks and their threads. */
@@ -196,7 +234,7 @@ final class TaskThreads implements AutoCloseable {
         } finally {
             // Tasks are left only after a refusal.
             tasks.forEach(task -> task.mayRun.release());
-            pool.shutdown();
+            executors.values().forEach(ExecutorService::shutdown);
         }
         try {
             for (Thread thread : threads) {

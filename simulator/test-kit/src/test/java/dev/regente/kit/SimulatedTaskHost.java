@@ -35,7 +35,6 @@ final class SimulatedTaskHost implements TaskHost {
     private boolean isCandidate = true;
 
     SimulatedTaskHost(SimulationThread thread) {
-        thread.call(() -> thread.require(SimulationThread.Feature.WAITS));
         @SuppressWarnings("unchecked") // the tasks only start timers
         Host<Void> host = (Host<Void>) Proxy.newProxyInstance(
                 getClass().getClassLoader(),

@@ -20,7 +20,9 @@ import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.algorithm.paper.SynchronousRing;
 import dev.regente.sim.algorithm.paper.TextbookBully;
 import dev.regente.sim.algorithm.paper.ViewChange;
+import dev.regente.sim.property.Evidence;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.EnumSet;
@@ -211,7 +213,13 @@ public final class AlgorithmCatalog {
         return new PaperAlgorithm(
                 name,
                 description,
-                Map.of("one-leader-per-term", safe, "tokens-only-grow", safe, "paired-notices", Set.of()),
+                Map.of(
+                        PropertyType.ONE_LEADER_PER_TERM.key(),
+                        safe,
+                        PropertyType.TOKENS_ONLY_GROW.key(),
+                        safe,
+                        PropertyType.PAIRED_NOTICES.key(),
+                        Set.of()),
                 false,
                 false,
                 kernel);
@@ -235,7 +243,7 @@ public final class AlgorithmCatalog {
 
     /** Returns the claims of an algorithm that guarantees only one leader at a time, under the given assumptions. */
     private static Map<String, Set<Assumption>> createOneLeaderClaim(Assumption first, Assumption... more) {
-        return Map.of("one-leader-at-a-time", EnumSet.of(first, more));
+        return Map.of(PropertyType.ONE_LEADER_AT_A_TIME.key(), EnumSet.of(first, more));
     }
 
     /** Returns the built-in algorithms, in the order in which documents list them. */
@@ -299,5 +307,17 @@ public final class AlgorithmCatalog {
             return Optional.of(LIST_RING);
         }
         return ALL.stream().filter(algorithm -> algorithm.name().equals(name)).findFirst();
+    }
+
+    /** Adds the events that the cluster's algorithm is known to be able to produce. */
+    public static void addKnownEvents(Scenario.Cluster cluster, Evidence evidence) {
+        if (usesKernelClass(cluster)) {
+            String name = cluster.algorithm().substring(CLASS_PREFIX.length()).strip();
+            for (KernelLoader loader : ServiceLoader.load(KernelLoader.class, KernelLoader.class.getClassLoader())) {
+                loader.listMessageTypes(name).forEach(evidence::addMessageType);
+            }
+        } else if (!usesUserKernel(cluster)) {
+            Vocabulary.addTo(evidence, cluster, find(cluster).isEmpty());
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.regente.sim.algorithm;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.paper.Setting;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -25,4 +26,9 @@ public interface KernelLoader {
      *     line, or the program does not start
      */
     Function<Setting, Kernel<?>> findProgram(String name);
+
+    /** Returns the names of the records that a kernel class declares, which are taken to be its messages. */
+    default List<String> listMessageTypes(String className) {
+        return List.of();
+    }
 }

@@ -28,7 +28,7 @@ public interface Interceptor {
      * The interceptor's decision about one message.
      *
      * @param action what happens to the message
-     * @param nanos the extra delay, if the action is {@link Action#DELAY}
+     * @param nanos the extra delay of a message that is neither dropped nor held
      * @param by the id under which the message is held back, if the action is {@link Action#HOLD}. Calling {@link
      *     Simulation#release} with this id delivers the message
      */

@@ -37,6 +37,11 @@ public final class SimDisk {
         return identity;
     }
 
+    /** Returns whether a process has written to this disk. */
+    public boolean wasWritten() {
+        return !stores.isEmpty();
+    }
+
     /** Returns the durable records of the given store, oldest first. These records survive a restart. */
     public List<Value> durable(String part, String store) {
         Store found = stores.get(storeKey(part, store));

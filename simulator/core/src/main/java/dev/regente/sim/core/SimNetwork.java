@@ -53,7 +53,7 @@ final class SimNetwork {
         return areNeighborsInTopology(a, b) && canDeliver(a, b) && canDeliver(b, a);
     }
 
-    private boolean areNeighborsInTopology(SimNode from, SimNode to) {
+    boolean areNeighborsInTopology(SimNode from, SimNode to) {
         return graph == null || graph.areLinked(from.index, to.index);
     }
 
@@ -111,9 +111,9 @@ final class SimNetwork {
         long arrival = simulation.now + drawLatency(link, network);
         if (fate == Occurrence.Fate.STRAGGLES) {
             arrival += link.transitStream(choices).between(0, network.stragglerNanos());
-        } else if (verdict.action() == Interceptor.Action.DELAY) {
+        } else if (verdict.action() == Interceptor.Action.DELAY || verdict.nanos() > 0) {
             arrival += verdict.nanos();
-            fate = Occurrence.Fate.DELAYED;
+            fate = verdict.action() == Interceptor.Action.DELAY ? Occurrence.Fate.DELAYED : fate;
         } else if (!network.reorder()) {
             arrival = Math.max(arrival, link.lastArrival);
             link.lastArrival = arrival;

@@ -627,6 +627,11 @@ public final class Simulation implements World {
         return engine.links.canDeliver(engine.nodes.getOrThrow(from), engine.nodes.getOrThrow(to));
     }
 
+    /** Returns whether the topology has a link between two nodes, whether or not it is cut. */
+    public boolean hasLink(NodeId one, NodeId other) {
+        return engine.links.areNeighborsInTopology(engine.nodes.getOrThrow(one), engine.nodes.getOrThrow(other));
+    }
+
     @Override
     public boolean connected(NodeId one, NodeId other) {
         return engine.links.areConnected(engine.nodes.getOrThrow(one), engine.nodes.getOrThrow(other));

@@ -10,9 +10,11 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
+import dev.regente.sim.property.Evidence;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,7 @@ public final class AlgorithmSystemRun implements SystemRun, Checker {
     private static final String PHASES = "phases";
 
     private final SimulatedAlgorithm algorithm;
+    private final Scenario scenario;
     private final Program program;
     private final Map<String, Set<Assumption>> claims;
     private final LeaderView view;
@@ -62,6 +65,7 @@ public final class AlgorithmSystemRun implements SystemRun, Checker {
      */
     public AlgorithmSystemRun(
             SimulatedAlgorithm algorithm, Scenario scenario, BiConsumer<Simulation, LeaderView> clients) {
+        this.scenario = scenario;
         this.clients = clients;
         this.ofUserKernel = AlgorithmCatalog.usesUserKernel(scenario.cluster());
         this.algorithm = algorithm;
@@ -89,7 +93,7 @@ public final class AlgorithmSystemRun implements SystemRun, Checker {
 
     @Override
     public List<Checker> checkers() {
-        return claims.containsKey("one-leader-per-term")
+        return claims.containsKey(PropertyType.ONE_LEADER_PER_TERM.key())
                 ? List.of(this, new ElectionChecks(false, ElectionChecks.OF_NOTICES))
                 : List.of(this);
     }
@@ -151,6 +155,19 @@ public final class AlgorithmSystemRun implements SystemRun, Checker {
     @Override
     public boolean electsOnLinkDown() {
         return ofUserKernel;
+    }
+
+    @Override
+    public void addKnownEvents(Evidence evidence) {
+        if (ofUserKernel || AlgorithmCatalog.isBuiltIn(algorithm)) {
+            AlgorithmCatalog.addKnownEvents(scenario.cluster(), evidence);
+        }
+    }
+
+    @Override
+    public boolean ignoresWorkload() {
+        return scenario.system().equals("election")
+                && !List.of("none", "register").contains(scenario.workload().app());
     }
 
     @Override

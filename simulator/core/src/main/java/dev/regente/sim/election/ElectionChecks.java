@@ -11,6 +11,7 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.PropertyType;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +43,10 @@ import java.util.TreeSet;
  */
 public final class ElectionChecks implements Checker {
     /** The checks that need only the notices {@code Elected} and {@code Revoked}, so that they suit any kernel. */
-    static final Set<String> OF_NOTICES = Set.of("one-leader-per-term", "tokens-only-grow", "paired-notices");
+    static final Set<String> OF_NOTICES = Set.of(
+            PropertyType.ONE_LEADER_PER_TERM.key(),
+            PropertyType.TOKENS_ONLY_GROW.key(),
+            PropertyType.PAIRED_NOTICES.key());
 
     private final boolean leased;
     private final Set<String> properties;
@@ -72,12 +76,12 @@ public final class ElectionChecks implements Checker {
     /** Lists the checks of the library's protocol. A voter's kernel checks {@code own-record} itself. */
     static Set<String> listLibraryChecks(boolean leased, boolean hasVoters) {
         Set<String> all = new TreeSet<>(OF_NOTICES);
-        all.addAll(List.of("ended-lead-stays-ended", "warned-before-loss"));
+        all.addAll(List.of(PropertyType.ENDED_LEAD_STAYS_ENDED.key(), PropertyType.WARNED_BEFORE_LOSS.key()));
         if (leased) {
-            all.add("one-leader-at-a-time");
+            all.add(PropertyType.ONE_LEADER_AT_A_TIME.key());
         }
         if (hasVoters) {
-            all.addAll(List.of("acks-only-grow", "own-record"));
+            all.addAll(List.of(PropertyType.ACKS_ONLY_GROW.key(), PropertyType.OWN_RECORD.key()));
         }
         return all;
     }
@@ -112,10 +116,18 @@ public final class ElectionChecks implements Checker {
             } else if (notice instanceof ElectionNotice.Revoked revoked) {
                 Long was = heldTokens.remove(node);
                 if (was == null || was != revoked.token()) {
-                    report(world, "paired-notices", node, "revoked " + revoked.token() + " after elected " + was);
+                    report(
+                            world,
+                            PropertyType.PAIRED_NOTICES.key(),
+                            node,
+                            "revoked " + revoked.token() + " after elected " + was);
                 }
                 if (revoked.reason() == ElectionNotice.Reason.QUORUM_LOST && !warned.contains(node)) {
-                    report(world, "warned-before-loss", node, "lost " + revoked.token() + " without a warning");
+                    report(
+                            world,
+                            PropertyType.WARNED_BEFORE_LOSS.key(),
+                            node,
+                            "lost " + revoked.token() + " without a warning");
                 }
             } else if (notice instanceof ElectionNotice.AtRisk) {
                 warned.add(node);
@@ -142,14 +154,18 @@ public final class ElectionChecks implements Checker {
         long now = world.localNanos(node, world.now());
         boolean wasOver = before != null && before.token() == lease.token() && now - before.untilNanos() >= 0;
         if (wasOver && lease.untilNanos() - now > 0 && isLeaderNow(node, world)) {
-            report(world, "ended-lead-stays-ended", node, "token " + lease.token() + " is valid again");
+            report(
+                    world,
+                    PropertyType.ENDED_LEAD_STAYS_ENDED.key(),
+                    node,
+                    "token " + lease.token() + " is valid again");
         }
     }
 
     private void checkAck(NodeId node, long term, World world) {
         Long before = ackedTerms.put(node, term);
         if (before != null && term < before) {
-            report(world, "acks-only-grow", node, "acknowledged term " + term + " after " + before);
+            report(world, PropertyType.ACKS_ONLY_GROW.key(), node, "acknowledged term " + term + " after " + before);
         }
     }
 
@@ -158,7 +174,7 @@ public final class ElectionChecks implements Checker {
         if (before != null) {
             report(
                     world,
-                    "paired-notices",
+                    PropertyType.PAIRED_NOTICES.key(),
                     node,
                     "elected with token " + token + " while it still holds token " + before);
         }
@@ -168,15 +184,23 @@ public final class ElectionChecks implements Checker {
         String holder = node + " (its process no. " + world.incarnation(node) + ")";
         String other = holders.putIfAbsent(token, holder);
         if (other != null && !other.equals(holder)) {
-            report(world, "one-leader-per-term", node, "term " + token + " is held by " + holder + " and " + other);
+            report(
+                    world,
+                    PropertyType.ONE_LEADER_PER_TERM.key(),
+                    node,
+                    "term " + token + " is held by " + holder + " and " + other);
         }
         long last = newestTokens.getOrDefault(node, 0L);
         if (token <= last) {
-            report(world, "tokens-only-grow", node, "token " + token + " after " + last);
+            report(world, PropertyType.TOKENS_ONLY_GROW.key(), node, "token " + token + " after " + last);
         }
         newestTokens.put(node, token);
         if (leased && token <= newestOfAll) {
-            report(world, "tokens-only-grow", node, "token " + token + " after " + newestOfAll + " elsewhere");
+            report(
+                    world,
+                    PropertyType.TOKENS_ONLY_GROW.key(),
+                    node,
+                    "token " + token + " after " + newestOfAll + " elsewhere");
         }
         newestOfAll = Math.max(newestOfAll, token);
     }
@@ -187,7 +211,7 @@ public final class ElectionChecks implements Checker {
         }
         for (NodeId other : world.nodes()) {
             if (!other.equals(node) && isLeaderNow(other, world)) {
-                report(world, "one-leader-at-a-time", node, node + " and " + other + " both lead");
+                report(world, PropertyType.ONE_LEADER_AT_A_TIME.key(), node, node + " and " + other + " both lead");
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.regente.sim.election;
 
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.PropertyType;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +25,7 @@ public final class ElectionGuarantees {
     static Map<String, Set<Assumption>> adaptToOracle(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>(claims);
         known.put(
-                "one-leader-at-a-time",
+                PropertyType.ONE_LEADER_AT_A_TIME.key(),
                 EnumSet.of(
                         Assumption.NO_LOSS,
                         Assumption.FIFO,
@@ -46,9 +47,9 @@ public final class ElectionGuarantees {
             all.addAll(assumptions);
             known.put(property, all);
         });
-        known.put("paired-notices", Set.of());
-        known.remove("acks-only-grow");
-        known.remove("one-leader-once-connected");
+        known.put(PropertyType.PAIRED_NOTICES.key(), Set.of());
+        known.remove(PropertyType.ACKS_ONLY_GROW.key());
+        known.remove(PropertyType.ONE_LEADER_ONCE_CONNECTED.key());
         return known;
     }
 
@@ -58,7 +59,7 @@ public final class ElectionGuarantees {
      */
     public static Map<String, Set<Assumption>> forSafetyLevel(SafetyLevel safety) {
         Map<String, Set<Assumption>> claims = new TreeMap<>();
-        claims.put("paired-notices", Set.of());
+        claims.put(PropertyType.PAIRED_NOTICES.key(), Set.of());
         if (safety == SafetyLevel.CLASSIC) {
             Set<Assumption> crashStop = EnumSet.of(
                     Assumption.NO_LOSS,
@@ -69,25 +70,25 @@ public final class ElectionGuarantees {
                     Assumption.CLOCK_BOUND);
             claims.put("agreed-leader", EnumSet.copyOf(crashStop));
             crashStop.add(Assumption.ACCURATE_DETECTOR);
-            claims.put("one-leader-at-a-time", crashStop);
+            claims.put(PropertyType.ONE_LEADER_AT_A_TIME.key(), crashStop);
 
             return claims;
         }
         Set<Assumption> safe = EnumSet.of(Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS, Assumption.ALL_RULES);
-        claims.put("one-leader-per-term", safe);
-        claims.put("tokens-only-grow", safe);
-        claims.put("acks-only-grow", safe);
-        claims.put("ended-lead-stays-ended", safe);
-        claims.put("own-record", EnumSet.of(Assumption.OWN_IDENTITY));
+        claims.put(PropertyType.ONE_LEADER_PER_TERM.key(), safe);
+        claims.put(PropertyType.TOKENS_ONLY_GROW.key(), safe);
+        claims.put(PropertyType.ACKS_ONLY_GROW.key(), safe);
+        claims.put(PropertyType.ENDED_LEAD_STAYS_ENDED.key(), safe);
+        claims.put(PropertyType.OWN_RECORD.key(), EnumSet.of(Assumption.OWN_IDENTITY));
         if (safety == SafetyLevel.LEASED) {
             Set<Assumption> leased = EnumSet.of(
                     Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS, Assumption.ALL_RULES, Assumption.CLOCK_BOUND);
-            claims.put("one-leader-at-a-time", leased);
+            claims.put(PropertyType.ONE_LEADER_AT_A_TIME.key(), leased);
             // Fencing tokens grow in the order in which leaders take office only as long as no two nodes lead at once.
-            claims.put("tokens-only-grow", leased);
+            claims.put(PropertyType.TOKENS_ONLY_GROW.key(), leased);
         }
         claims.put(
-                "one-leader-once-connected",
+                PropertyType.ONE_LEADER_ONCE_CONNECTED.key(),
                 EnumSet.of(Assumption.ALL_RULES, Assumption.NO_MESSAGE_FAULTS, Assumption.CLOCK_BOUND));
         Set<Assumption> live = EnumSet.of(
                 Assumption.HONEST_DISK,
@@ -99,13 +100,13 @@ public final class ElectionGuarantees {
                 Assumption.OWN_IDENTITY);
         for (String property : new String[] {
             "agreed-leader",
-            "leader-within-bound",
-            "no-votes-when-cut-off",
-            "terms-bounded",
-            "leader-changes-bounded",
-            "followed-within-bound",
-            "undisturbed-lead",
-            "warned-before-loss"
+            PropertyType.LEADER_WITHIN_BOUND.key(),
+            PropertyType.NO_VOTES_WHEN_CUT_OFF.key(),
+            PropertyType.TERMS_BOUNDED.key(),
+            PropertyType.LEADER_CHANGES_BOUNDED.key(),
+            PropertyType.FOLLOWED_WITHIN_BOUND.key(),
+            PropertyType.UNDISTURBED_LEAD.key(),
+            PropertyType.WARNED_BEFORE_LOSS.key()
         }) {
             claims.put(property, live);
         }

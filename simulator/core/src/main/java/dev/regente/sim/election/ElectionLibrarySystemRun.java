@@ -10,6 +10,7 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.ClassicElectionProgram;
 import dev.regente.sim.algorithm.OracleDetectorKernel;
 import dev.regente.sim.core.Checker;
@@ -20,6 +21,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
+import dev.regente.sim.property.Evidence;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
@@ -263,6 +265,11 @@ final class ElectionLibrarySystemRun implements SystemRun {
         } else {
             SystemRun.super.deleteRecord(simulation, node);
         }
+    }
+
+    @Override
+    public void addKnownEvents(Evidence evidence) {
+        AlgorithmCatalog.addKnownEvents(cluster, evidence);
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.EnumSet;
@@ -140,8 +141,7 @@ public final class ElectionSystem implements SystemUnderTest {
 
     /** Returns the time after the last fault within which all nodes must agree on a leader. */
     public static long agreementBoundNanos(Scenario scenario) {
-        Scenario.Cluster cluster = scenario.cluster();
-        return 16 * cluster.timeoutNanos() + 2 * Math.max(cluster.leaseNanos(), cluster.restartLeaseNanos());
+        return LibrarySettings.agreementBoundNanos(scenario.cluster());
     }
 
     /** Returns the rules of the given type that the scenario disables in {@code cluster.without}. */

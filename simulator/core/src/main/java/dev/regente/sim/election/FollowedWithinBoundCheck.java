@@ -8,6 +8,7 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.PropertyType;
 import java.util.Set;
 
 /**
@@ -31,7 +32,7 @@ final class FollowedWithinBoundCheck implements Checker {
 
     @Override
     public Set<String> checkedProperties() {
-        return Set.of("followed-within-bound");
+        return Set.of(PropertyType.FOLLOWED_WITHIN_BOUND.key());
     }
 
     @Override
@@ -56,7 +57,7 @@ final class FollowedWithinBoundCheck implements Checker {
                 && !hasAcceptedLeader(node, world)) {
             reported = true;
             world.violation(
-                    "followed-within-bound",
+                    PropertyType.FOLLOWED_WITHIN_BOUND.key(),
                     node,
                     "the node still does not follow " + leader + ", the leader of term " + token + ", although the"
                             + " time allowed for learning of a new leader has passed");

@@ -4,6 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.PropertyType;
 import java.util.Set;
 
 /**
@@ -27,7 +28,7 @@ public final class LeaderWithinBoundCheck implements Checker {
 
     @Override
     public Set<String> checkedProperties() {
-        return Set.of("leader-within-bound");
+        return Set.of(PropertyType.LEADER_WITHIN_BOUND.key());
     }
 
     @Override
@@ -44,7 +45,7 @@ public final class LeaderWithinBoundCheck implements Checker {
                 if (disturbances.couldLead(each, world)) {
                     reported = true;
                     world.violation(
-                            "leader-within-bound",
+                            PropertyType.LEADER_WITHIN_BOUND.key(),
                             each,
                             "there has been no leader for " + boundNanos / 1_000_000 + " ms, although " + each
                                     + " can reach a majority of the nodes and could have been elected");

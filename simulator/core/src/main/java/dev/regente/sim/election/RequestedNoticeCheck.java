@@ -5,7 +5,9 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.ScenarioException;
+import dev.regente.sim.scenario.Subject;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,7 +30,7 @@ final class RequestedNoticeCheck implements Checker {
     }
 
     private static boolean needsTerms(String property) {
-        return !property.equals("paired-notices");
+        return Proposition.parse(property).subjects().contains(Subject.TERM);
     }
 
     @Override

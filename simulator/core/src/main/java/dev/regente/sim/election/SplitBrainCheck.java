@@ -6,6 +6,7 @@ import dev.regente.election.protocol.Configuration;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.PropertyType;
 import java.util.List;
 import java.util.Set;
 
@@ -28,7 +29,7 @@ final class SplitBrainCheck implements Checker {
 
     @Override
     public Set<String> checkedProperties() {
-        return Set.of("one-leader-once-connected");
+        return Set.of(PropertyType.ONE_LEADER_ONCE_CONNECTED.key());
     }
 
     @Override
@@ -39,7 +40,10 @@ final class SplitBrainCheck implements Checker {
             sinceNanos = world.now();
         } else if (!now.isEmpty() && world.now() - sinceNanos > boundNanos) {
             sinceNanos = world.now();
-            world.violation("one-leader-once-connected", now.get(0), now.get(0) + " and " + now.get(1) + " both lead");
+            world.violation(
+                    PropertyType.ONE_LEADER_ONCE_CONNECTED.key(),
+                    now.get(0),
+                    now.get(0) + " and " + now.get(1) + " both lead");
         }
     }
 

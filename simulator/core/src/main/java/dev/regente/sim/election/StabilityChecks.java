@@ -12,6 +12,7 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.PropertyType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -94,12 +95,12 @@ public final class StabilityChecks implements Checker {
 
     @Override
     public Set<String> checkedProperties() {
-        Set<String> checked = new TreeSet<>(Set.of("no-votes-when-cut-off"));
+        Set<String> checked = new TreeSet<>(Set.of(PropertyType.NO_VOTES_WHEN_CUT_OFF.key()));
         if (timely) {
-            checked.addAll(List.of("terms-bounded", "leader-changes-bounded"));
+            checked.addAll(List.of(PropertyType.TERMS_BOUNDED.key(), PropertyType.LEADER_CHANGES_BOUNDED.key()));
         }
         if (timely && leased) {
-            checked.add("undisturbed-lead");
+            checked.add(PropertyType.UNDISTURBED_LEAD.key());
         }
         return checked;
     }
@@ -133,7 +134,13 @@ public final class StabilityChecks implements Checker {
             if (notice instanceof ElectionNotice.Elected && !node.equals(last)) {
                 last = node;
                 changes++;
-                checkBound("leader-changes-bounded", node, changes, CHANGES_AT_REST, CHANGES_PER_DISTURBANCE, world);
+                checkBound(
+                        PropertyType.LEADER_CHANGES_BOUNDED.key(),
+                        node,
+                        changes,
+                        CHANGES_AT_REST,
+                        CHANGES_PER_DISTURBANCE,
+                        world);
             } else if (notice instanceof ElectionNotice.Revoked revoked) {
                 checkRevoked(node, revoked, world);
             }
@@ -144,7 +151,7 @@ public final class StabilityChecks implements Checker {
         if (term > highestTerm) {
             highestTerm = term;
             long aboveFloor = term - disturbances.highestRequestedMinTerm();
-            checkBound("terms-bounded", node, aboveFloor, TERMS_AT_REST, TERMS_PER_DISTURBANCE, world);
+            checkBound(PropertyType.TERMS_BOUNDED.key(), node, aboveFloor, TERMS_AT_REST, TERMS_PER_DISTURBANCE, world);
         }
     }
 
@@ -197,7 +204,7 @@ public final class StabilityChecks implements Checker {
                         .count();
         if (reachable < world.nodes().size() / 2 + 1) {
             world.violation(
-                    "no-votes-when-cut-off",
+                    PropertyType.NO_VOTES_WHEN_CUT_OFF.key(),
                     node,
                     "the node requests votes for term " + term + ", although it is cut off from a majority: it could"
                             + " reach only " + (reachable - 1) + " of the other nodes in the last "
@@ -210,7 +217,8 @@ public final class StabilityChecks implements Checker {
                 && leased
                 && revoked.reason() != Reason.HANDED_OFF
                 && world.now() - disturbances.lastDisturbanceNanos() > boundNanos) {
-            world.violation("undisturbed-lead", node, "lost " + revoked.token() + ": " + revoked.reason());
+            world.violation(
+                    PropertyType.UNDISTURBED_LEAD.key(), node, "lost " + revoked.token() + ": " + revoked.reason());
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.regente.sim.property;
 
-import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
@@ -9,14 +8,16 @@ import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.Subject;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Checks the {@code expect} section of a scenario, both after every event and at the specific times that the section
@@ -25,22 +26,7 @@ import java.util.function.Predicate;
 public final class Expectations implements Checker {
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** The states that say that the cluster works. */
-    private static final Set<String> HEALTHY =
-            Set.of("agreed-leader", "leads", "follows", "one-view", "up", "no-stale-writes");
-
-    /** The states whose negation says that the cluster works. */
-    private static final Set<String> UNHEALTHY = Set.of(
-            "no-leader",
-            "leaderless",
-            "two-self-styled-leaders",
-            "conflicting-views",
-            "disagree",
-            "dead-leader-followed",
-            "suspects",
-            "lead-without-term",
-            "lead-without-end",
-            "stale-write-accepted");
+    private static final String ENDS_TOO_EARLY = "the run ends before its deadline; raise until";
 
     /**
      * The result of one expectation.
@@ -51,12 +37,48 @@ public final class Expectations implements Checker {
     public record Result(String text, boolean held) {}
 
     /** An expectation and its result, which is null while the outcome is undecided. */
-    private abstract static class Expectation {
+    private abstract class Expectation {
         final String text;
+
+        /** What must hold; null for {@code leader-at}. */
+        final Proposition what;
+
         Boolean held;
 
-        Expectation(String text) {
+        /** A copy for which the property counts only in the presence of its {@link #subject}; null if it needs none. */
+        Expectation strictCopy;
+
+        /** Set only in a {@link #strictCopy}. */
+        Subject subject;
+
+        Expectation(String text, Proposition what) {
             this.text = text;
+            this.what = what;
+        }
+
+        final boolean holds(World world) {
+            return hasSubject(world) && evaluate(what, world);
+        }
+
+        final boolean isTrue(World world) {
+            return propositions.canEvaluate(what, world) && holds(world);
+        }
+
+        final boolean willHold(World world, long nanos) {
+            return hasSubject(world) && propositions.willHold(what, world, nanos);
+        }
+
+        private boolean hasSubject(World world) {
+            return subject == null || propositions.isPresent(subject, what, world);
+        }
+
+        final boolean isMet(World world) {
+            return held == null ? isMetAtEnd(world) : held;
+        }
+
+        /** Returns why the expectation is met only because the run ends now, or because it never applied; else null. */
+        String explainUndecided(World world) {
+            return null;
         }
 
         abstract void check(World world);
@@ -85,7 +107,9 @@ public final class Expectations implements Checker {
     private final PropositionEvaluator propositions;
     private final LongSupplier lastFaultEnd;
     private final long untilNanos;
+    private final Scenario.Cluster cluster;
     private final boolean legacy;
+    private final boolean hasLegacyVerdicts;
     private final List<Expectation> all = new ArrayList<>();
     private final List<Expectation> watched = new ArrayList<>();
     private final Map<String, DeadlineExplainer> explainers = new TreeMap<>();
@@ -103,43 +127,61 @@ public final class Expectations implements Checker {
         this.lastFaultEnd = lastFaultEnd;
         this.untilNanos = scenario.untilNanos();
         this.legacy = LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_CHECKS);
+        this.cluster = scenario.cluster();
+        this.hasLegacyVerdicts = LibrarySettings.hasLegacyVerdicts(cluster);
         Expect.Goals goals = scenario.expect().at(scenario.cluster().safety());
         goals.always().forEach(what -> {
             names.add(what.name());
-            add(new Always(what));
+            add(new Always(what), () -> new Sometimes(what));
         });
-        goals.sometimes().forEach(what -> add(new Sometimes(what)));
+        goals.sometimes().forEach(what -> add(() -> new Sometimes(what)));
         goals.eventually()
-                .forEach(each -> add(
-                        saysClusterWorks(each.what())
-                                ? new Recovers(each, scenario.cluster().initialLeader() != null)
-                                : new Eventually(each)));
+                .forEach(each -> add(() -> saysClusterWorks(each.what())
+                        ? new Recovers(each, scenario.cluster().initialLeader() != null)
+                        : new Eventually(each)));
         for (Expect.Eventually each : goals.eventually()) {
             explainers.put(each.toString(), new DeadlineExplainer(each, propositions, view, lastFaultEnd));
         }
-        goals.leadsTo().forEach(each -> add(new LeadsTo(each)));
-        goals.leaderAt()
-                .forEach(each -> all.add(new HoldsAtTime(each.toString(), each.atNanos(), world -> {
-                    List<NodeId> leaders = view.leaders(world);
-                    return each.node() == null ? leaders.isEmpty() : leaders.equals(List.of(each.node()));
-                })));
-        goals.holdsAt()
-                .forEach(each ->
-                        all.add(new HoldsAtTime(each.toString(), each.atNanos(), world -> holds(each.what(), world))));
+        goals.leadsTo().forEach(each -> add(() -> new LeadsTo(each)));
+        for (Expect.LeaderAt each : goals.leaderAt()) {
+            add(() -> new HoldsAtTime(each.toString(), null, each.atNanos()) {
+                @Override
+                void check(World world) {
+                    held = view.leaders(world).equals(each.node() == null ? List.of() : List.of(each.node()));
+                }
+            });
+        }
+        goals.holdsAt().forEach(each -> add(() -> new HoldsAtTime(each.toString(), each.what(), each.atNanos())));
     }
 
     /** Returns whether the property says that the cluster works. Up to release 0.7, none was treated that way. */
     private boolean saysClusterWorks(Proposition what) {
-        return !legacy && (what.isCheck() || (what.negated() ? UNHEALTHY : HEALTHY).contains(what.name()));
+        return !legacy && what.saysClusterWorks();
     }
 
     private static boolean startUndoesAgreement(Occurrence fault, Proposition what) {
         return fault.kind() == Occurrence.Kind.STARTED && what.name().equals("agreed-leader");
     }
 
-    private void add(Expectation each) {
+    private void add(Supplier<Expectation> expectation) {
+        add(expectation.get(), expectation);
+    }
+
+    private void add(Expectation each, Supplier<Expectation> strictCopy) {
         all.add(each);
-        watched.add(each);
+        for (Subject subject : List.of(Subject.FOLLOWER, Subject.RUNNING_NODE)) {
+            if (each.what != null && each.what.subjects().contains(subject)) {
+                each.strictCopy = strictCopy.get();
+                each.strictCopy.subject = subject;
+            }
+        }
+        if (!(each instanceof HoldsAtTime)) {
+            watched.addAll(listWithCopy(each));
+        }
+    }
+
+    private static List<Expectation> listWithCopy(Expectation each) {
+        return each.strictCopy == null ? List.of(each) : List.of(each, each.strictCopy);
     }
 
     /** Returns the names of the properties that must always hold. */
@@ -156,7 +198,7 @@ public final class Expectations implements Checker {
     public void scheduleTimedChecks(Simulation simulation) {
         for (Expectation each : all) {
             if (each instanceof HoldsAtTime moment) {
-                simulation.at(moment.atNanos, moment::check);
+                simulation.at(moment.atNanos, world -> listWithCopy(each).forEach(one -> one.check(world)));
             }
         }
     }
@@ -181,7 +223,7 @@ public final class Expectations implements Checker {
         boolean endedEarly = !simulation.violations().isEmpty() && simulation.now() < untilNanos;
         List<Result> results = new ArrayList<>();
         for (Expectation each : all) {
-            boolean held = each.held == null ? each.isMetAtEnd(simulation) : each.held;
+            boolean held = each.isMet(simulation);
             // The rest of the run could have turned such a result either way.
             boolean isOpen = endedEarly && each.held == null && (held ? !legacy : each.canStillBeMet());
             if (!isOpen) {
@@ -191,12 +233,32 @@ public final class Expectations implements Checker {
         return results;
     }
 
-    /** Returns each {@code leads-to} that the run has not tested: its first condition never came, or it ended too early. */
+    /** Returns each expectation that is met although the run has not tested it. */
     public List<String> listUntested(World world) {
-        return all.stream()
-                .filter(each -> !legacy && each instanceof LeadsTo goal && goal.isUntested(world))
-                .map(each -> each.text)
-                .toList();
+        return List.copyOf(explainUntested(world).keySet());
+    }
+
+    /** Returns the reason for each expectation of {@link #listUntested}, by the expectation's text. */
+    public Map<String, String> explainUntested(World world) {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        for (Expectation each : all) {
+            String why = legacy || each.what == null || !each.isMet(world) ? null : explainUntested(each, world);
+            if (why != null) {
+                reasons.put(each.text, why);
+            }
+        }
+        return reasons;
+    }
+
+    private String explainUntested(Expectation each, World world) {
+        if (hasLegacyVerdicts) {
+            return each instanceof LeadsTo ? each.explainUndecided(world) : null;
+        } else if (each.what.isMoment() && each.what.negated() && !(each instanceof Always)) {
+            return "a negated moment is true at every other event; put it under always";
+        } else if (each.strictCopy != null && !each.strictCopy.isMet(world)) {
+            return each.strictCopy.subject.describeAbsence();
+        }
+        return propositions.evidence().explainUntested(each.what, cluster).orElse(each.explainUndecided(world));
     }
 
     /** Returns why each {@code eventually} among the results is not met, by the text of the expectation. */
@@ -210,28 +272,21 @@ public final class Expectations implements Checker {
         return reasons;
     }
 
-    private boolean holds(Proposition what, World world) {
+    private boolean evaluate(Proposition what, World world) {
         if (!legacy && what.name().equals("elected") && propositions.isInitialLeaderStarting()) {
             return what.negated();
         }
         return propositions.holds(what, world);
     }
 
-    private boolean isTrue(Proposition what, World world) {
-        return propositions.canEvaluate(what, world) && holds(what, world);
-    }
-
     private final class Always extends Expectation {
-        private final Proposition what;
-
         Always(Proposition what) {
-            super("always " + what);
-            this.what = what;
+            super("always " + what, what);
         }
 
         @Override
         void check(World world) {
-            if (propositions.canEvaluate(what, world) && !holds(what, world)) {
+            if (propositions.canEvaluate(what, world) && !holds(world)) {
                 held = false;
                 if (!what.isCheck()) { // otherwise a checker has already reported it, with more detail
                     world.violation(what.toString(), null, "must always hold");
@@ -242,22 +297,20 @@ public final class Expectations implements Checker {
         @Override
         boolean isMetAtEnd(World world) {
             // A lease can run out, and a late write can arrive, after the last event.
-            return legacy || !propositions.canEvaluate(what, world) || holds(what, world);
+            return legacy || !propositions.canEvaluate(what, world) || holds(world);
         }
     }
 
     private final class Sometimes extends Expectation {
-        private final Proposition what;
         private long heldAt = NEVER;
 
         Sometimes(Proposition what) {
-            super("sometimes " + what);
-            this.what = what;
+            super("sometimes " + what, what);
         }
 
         @Override
         void check(World world) {
-            if (isTrue(what, world)) {
+            if (isTrue(world)) {
                 held = true;
                 heldAt = world.now();
             }
@@ -282,7 +335,7 @@ public final class Expectations implements Checker {
         private boolean late;
 
         Eventually(Expect.Eventually goal) {
-            super(goal.toString());
+            super(goal.toString(), goal.what());
             this.goal = goal;
         }
 
@@ -293,8 +346,8 @@ public final class Expectations implements Checker {
                 reachedAfter = NEVER;
                 late = false;
             } else if (reachedAfter != faultEnd) {
-                late = late || world.now() > faultEnd + goal.withinNanos();
-                reachedAfter = !late && isTrue(goal.what(), world) ? faultEnd : NEVER;
+                late = (late && hasLegacyVerdicts) || world.now() > faultEnd + goal.withinNanos();
+                reachedAfter = !late && isTrue(world) ? faultEnd : NEVER;
             }
         }
 
@@ -308,7 +361,7 @@ public final class Expectations implements Checker {
         @Override
         boolean isMetAtEnd(World world) {
             long faultEnd = lastFaultEnd.getAsLong();
-            return reachedAfter == faultEnd || (untilNanos >= faultEnd && !late && holds(goal.what(), world));
+            return reachedAfter == faultEnd || (untilNanos >= faultEnd && !late && holds(world));
         }
 
         @Override
@@ -330,7 +383,7 @@ public final class Expectations implements Checker {
         private boolean late;
 
         Recovers(Expect.Eventually goal, boolean beginsAgreed) {
-            super(goal.toString());
+            super(goal.toString(), goal.what());
             this.goal = goal;
             this.wasTrue = beginsAgreed;
         }
@@ -351,10 +404,10 @@ public final class Expectations implements Checker {
             }
             long faultEnd = lastFaultEnd.getAsLong();
             long deadline = faultEnd + goal.withinNanos();
-            boolean isTrue = holds(goal.what(), world);
+            boolean isTrue = holds(world);
             late = world.now() > deadline;
             if (!late) {
-                trueAtDeadline = propositions.willHold(goal.what(), world, deadline);
+                trueAtDeadline = willHold(world, deadline);
                 if (isTrue && !wasTrue && world.now() >= faultEnd) {
                     reachedAfter = faultEnd;
                 }
@@ -370,7 +423,13 @@ public final class Expectations implements Checker {
             }
             return world.now() > faultEnd + goal.withinNanos()
                     ? trueAtDeadline
-                    : world.now() >= faultEnd && holds(goal.what(), world);
+                    : world.now() >= faultEnd && holds(world);
+        }
+
+        @Override
+        String explainUndecided(World world) {
+            long faultEnd = lastFaultEnd.getAsLong();
+            return reachedAfter != faultEnd && world.now() < faultEnd + goal.withinNanos() ? ENDS_TOO_EARLY : null;
         }
 
         @Override
@@ -395,7 +454,7 @@ public final class Expectations implements Checker {
         private boolean trueAtDeadline;
 
         LeadsTo(Expect.LeadsTo goal) {
-            super(goal.toString());
+            super(goal.toString(), goal.to());
             this.goal = goal;
         }
 
@@ -410,18 +469,18 @@ public final class Expectations implements Checker {
                 since = NEVER;
                 isCarriedOver = false;
             }
-            boolean isReached = isTrue(goal.to(), world);
+            boolean isReached = isTrue(world);
             isCarriedOver = isReached && (isCarriedOver || (since == NEVER && beginsWithCrash(world)));
             if (isCarriedOver) {
                 since = Math.min(since, world.now());
-                trueAtDeadline = propositions.willHold(goal.to(), world, since + goal.withinNanos());
+                trueAtDeadline = willHold(world, since + goal.withinNanos());
             } else if (isReached) {
-                if (metAt != world.now() && (since != NEVER || isTrue(goal.from(), world))) {
+                if (metAt != world.now() && (since != NEVER || isTriggered(world))) {
                     metAt = world.now();
                     metSince = Math.min(since, metAt);
                 }
                 since = NEVER;
-            } else if (since == NEVER && isTrue(goal.from(), world)) {
+            } else if (since == NEVER && isTriggered(world)) {
                 since = world.now();
             }
         }
@@ -430,14 +489,22 @@ public final class Expectations implements Checker {
             return saysClusterWorks(goal.to())
                     && goal.from().name().equals("crashed")
                     && !goal.from().negated()
-                    && isTrue(goal.from(), world);
+                    && isTriggered(world);
         }
 
-        boolean isUntested(World world) {
-            return held == null
-                    && !isCarriedOver
-                    && isMetAtEnd(world)
-                    && (metAt == NEVER || (since != NEVER && saysClusterWorks(goal.to())));
+        private boolean isTriggered(World world) {
+            return propositions.canEvaluate(goal.from(), world) && evaluate(goal.from(), world);
+        }
+
+        @Override
+        String explainUndecided(World world) {
+            if (since == NEVER) {
+                return metAt == NEVER ? goal.from() + " never came true" : null;
+            }
+            boolean isOpen = hasLegacyVerdicts
+                    ? !isCarriedOver && (metAt == NEVER || saysClusterWorks(what))
+                    : !isCarriedOver || world.now() < since + goal.withinNanos();
+            return isOpen ? ENDS_TOO_EARLY : null;
         }
 
         @Override
@@ -456,19 +523,17 @@ public final class Expectations implements Checker {
     }
 
     /** Expects a condition to be true at one fixed time. */
-    private static final class HoldsAtTime extends Expectation {
+    private class HoldsAtTime extends Expectation {
         private final long atNanos;
-        private final Predicate<World> what;
 
-        HoldsAtTime(String text, long atNanos, Predicate<World> what) {
-            super(text);
+        HoldsAtTime(String text, Proposition what, long atNanos) {
+            super(text, what);
             this.atNanos = atNanos;
-            this.what = what;
         }
 
         @Override
         void check(World world) {
-            held = what.test(world);
+            held = holds(world);
         }
     }
 }

@@ -272,6 +272,14 @@ public final class LeaderView implements Checker {
                 .orElse(null);
     }
 
+    boolean hasFollower() {
+        return !followers.isEmpty();
+    }
+
+    boolean hasRunningNode() {
+        return running > 0;
+    }
+
     /** Returns whether two running nodes follow different leaders. */
     public boolean hasConflict() {
         return followers.size() > 1;

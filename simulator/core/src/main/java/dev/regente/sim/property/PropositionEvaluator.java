@@ -9,6 +9,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.MessagePattern;
 import dev.regente.sim.scenario.Proposition;
+import dev.regente.sim.scenario.Subject;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,15 +22,13 @@ import java.util.TreeSet;
  * <p>This checker reads the leaders from a {@link LeaderView}, so it must be added to the simulation after that view.
  */
 public final class PropositionEvaluator implements Checker {
-    private static final Set<String> ABOUT_EVENTS =
-            Set.of("elected", "revoked", "suspected", "trusted", "crashed", "started", "sent", "received", "explained");
-
     private final LeaderView view;
     private final Map<String, Long> sent = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<Proposition, MessagePattern> patterns =
             new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));
     private final Set<String> broken = new TreeSet<>();
     private final SuspicionTracker suspicions = new SuspicionTracker();
+    private final Evidence evidence = new Evidence();
     private Occurrence lastEvent;
     private long staleAccepted;
     private long staleRefused;
@@ -43,9 +42,26 @@ public final class PropositionEvaluator implements Checker {
     public void after(Occurrence o, World world) {
         lastEvent = o;
         suspicions.after(o, world);
+        evidence.addEvent(o, world);
         for (int i = 0; i < o.sent().size(); i++) {
-            sent.merge(o.sent().get(i).type(), 1L, (a, b) -> a + b);
+            String type = o.sent().get(i).type();
+            if (sent.merge(type, 1L, (a, b) -> a + b) == 1) {
+                evidence.addMessageType(type);
+            }
         }
+    }
+
+    /** Returns what the run has contained so far. */
+    public Evidence evidence() {
+        return evidence;
+    }
+
+    /** Returns whether the subject, {@code FOLLOWER} or {@code RUNNING_NODE}, of a proposition is there now. */
+    boolean isPresent(Subject subject, Proposition what, World world) {
+        if (subject == Subject.FOLLOWER) {
+            return view.hasFollower();
+        }
+        return what.node(0) == null ? view.hasRunningNode() : world.isUp(what.node(0));
     }
 
     /** Records that a checker has found a violation of the given property. */
@@ -82,8 +98,8 @@ public final class PropositionEvaluator implements Checker {
      * while the nodes are still being started at time zero. A proposition about an event or about a checked property
      * can always be evaluated.
      */
-    boolean canEvaluate(Proposition what, World world) {
-        return !view.areNodesStillStarting(world) || what.isCheck() || ABOUT_EVENTS.contains(what.name());
+    public boolean canEvaluate(Proposition what, World world) {
+        return !view.areNodesStillStarting(world) || what.isCheck() || what.isMoment();
     }
 
     /** Returns whether the last event belongs to the start of the initial leader, which has won no election. */
@@ -118,9 +134,7 @@ public final class PropositionEvaluator implements Checker {
             case "no-stale-writes" -> staleAccepted == 0;
             case "one-view" -> !view.hasConflict();
             default ->
-                ABOUT_EVENTS.contains(what.name())
-                        ? lastEvent != null && matchesEvent(what, lastEvent)
-                        : !broken.contains(what.name());
+                what.isMoment() ? lastEvent != null && matchesEvent(what, lastEvent) : !broken.contains(what.name());
         };
     }
 

@@ -3,6 +3,7 @@ package dev.regente.sim.run;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.ring.ClassicRing;
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
@@ -13,9 +14,11 @@ import dev.regente.sim.scenario.Target;
 import dev.regente.sim.scenario.Units;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -23,48 +26,72 @@ import java.util.function.Predicate;
  * duration.
  */
 final class FaultApplier {
+    private static final String NO_LINK = "it separates no two nodes that have a link";
+    private static final String NO_WRITE = "its nodes wrote nothing to their disks while it lasted";
+    private static final String NO_EVENT = "its nodes handled no event while it lasted";
+    private static final String EMPTY_DISK = "its nodes had written nothing to their disks";
+
+    /** The faults that slow down each node and each disk, as their delays; the last one applies. */
+    private final Map<NodeId, List<Long>> slowNodes = new TreeMap<>();
+
+    private final Map<NodeId, List<Long>> slowDisks = new TreeMap<>();
+    private final Map<NodeId, Long> writtenDrifts = new TreeMap<>();
+
+    /** For each fault that waits for its first hit, a test of events that returns true once the wait is over. */
+    private final List<Predicate<Occurrence>> waits = new ArrayList<>();
+
+    private final boolean legacy;
     private final Simulation simulation;
     private final SystemRun system;
     private final Assumptions assumptions;
     private final MessageFaultInterceptor messages;
     private final LostDiskTracker lostDisks;
     private int healCount;
+    private int activeCuts;
     private boolean hasLastingImpairment;
     private long lastStartNanos = -1;
 
     /**
      * Creates an instance for one run.
      *
-     * @param onLaterEnd is called with the current time whenever a fault affects a message. The caller uses this to
-     *     keep track of when the last fault ended, which for such faults is not known in advance
+     * @param legacy whether the end of a fault may also undo other faults, as up to release 0.8
      */
-    FaultApplier(Simulation simulation, SystemRun system, Assumptions assumptions, LongConsumer onLaterEnd) {
+    FaultApplier(
+            Simulation simulation,
+            SystemRun system,
+            Assumptions assumptions,
+            MessageFaultInterceptor messages,
+            boolean legacy) {
         this.simulation = simulation;
         this.system = system;
         this.assumptions = assumptions;
         this.lostDisks = new LostDiskTracker(system, assumptions);
-        this.messages = new MessageFaultInterceptor(simulation, onLaterEnd);
+        this.messages = messages;
+        this.legacy = legacy;
     }
 
-    /**
-     * Applies a fault now, ignoring its scheduled time.
-     *
-     * @return null if the fault took effect; otherwise a text that explains why it affected no node
-     */
-    String apply(Fault fault, Choices.Stream choices) {
+    /** Applies a fault now, ignoring its scheduled time. */
+    FaultEffect apply(Fault fault, Choices.Stream choices) {
+        return apply(fault, choices, true);
+    }
+
+    /** @param isWritten false for a fault that {@code every} has drawn */
+    FaultEffect apply(Fault fault, Choices.Stream choices, boolean isWritten) {
         lastStartNanos = simulation.now();
         if (fault.target() == null) {
-            applyToLinks(fault);
-            return null;
+            return applyToLinks(fault);
         }
         lostDisks.forgetRecoveredNodes(simulation);
         boolean ofDownNodes = fault instanceof Fault.Restart || fault instanceof Fault.Wipe;
         boolean ofAnyNode = fault instanceof Fault.Restore || fault instanceof Fault.DriftClock;
         Predicate<NodeId> possible = id -> ofAnyNode || simulation.isUp(id) != ofDownNodes;
         List<NodeId> nodes = resolveTargets(fault.target(), possible, choices);
-        boolean waits = !nodes.isEmpty() && (fault instanceof Fault.SlowNode || fault instanceof Fault.SlowDisk);
-        String missed =
-                waits || nodes.stream().anyMatch(possible) ? null : explainMissingTarget(fault.target(), ofDownNodes);
+        boolean outlastsRestart =
+                fault instanceof Fault.SlowNode || fault instanceof Fault.SlowDisk || fault instanceof Fault.FlapNode;
+        List<NodeId> reached =
+                outlastsRestart ? nodes : nodes.stream().filter(possible).toList();
+        String missingTarget = explainMissingTarget(fault.target(), ofDownNodes);
+        FaultEffect effect = reached.isEmpty() ? () -> missingTarget : watchEffect(fault, reached, missingTarget);
         if (ofDownNodes) {
             applyToDownNodes(fault, nodes);
         } else if (fault instanceof Fault.Restore restore) {
@@ -72,13 +99,78 @@ final class FaultApplier {
         } else if (fault instanceof Fault.DriftClock drift) {
             assumptions.markBroken(Assumption.CLOCK_BOUND, "a fault made a node's clock run too fast or too slow");
             nodes.forEach(id -> simulation.driftClock(id, drift.byPpb()));
+            if (isWritten && !legacy) {
+                nodes.forEach(id -> writtenDrifts.put(id, drift.byPpb()));
+            }
         } else if (fault instanceof Fault.Elect) {
-            String leaderless = startElections(nodes.stream().filter(possible).toList());
-            return missed == null ? leaderless : missed;
+            String leaderless = startElections(reached);
+            return leaderless == null ? effect : () -> leaderless;
         } else {
             applyToRunningNodes(fault, nodes);
         }
-        return missed;
+        return effect;
+    }
+
+    /** Returns the effect of a fault that is about to reach the given nodes. */
+    private FaultEffect watchEffect(Fault fault, List<NodeId> nodes, String missingTarget) {
+        if (fault instanceof Fault.Pause || fault instanceof Fault.Suspend) {
+            return FaultEffect.hitIf(!nodes.stream().allMatch(simulation::isPaused), "its nodes were paused already");
+        } else if (fault instanceof Fault.Restore) {
+            return FaultEffect.hitIf(
+                    nodes.stream().anyMatch(id -> simulation.disk(id).wasWritten()), EMPTY_DISK);
+        } else if (fault instanceof Fault.FailDisk) {
+            return awaitEvent(fault, nodes, event -> event.kind() == Occurrence.Kind.PERSIST_FAILED, NO_WRITE);
+        } else if (fault instanceof Fault.SlowDisk) {
+            return awaitEvent(fault, nodes, event -> !event.written().isEmpty(), NO_WRITE);
+        } else if (fault instanceof Fault.SlowNode || fault instanceof Fault.DriftClock) {
+            return awaitEvent(fault, nodes, event -> event.event() != null, NO_EVENT);
+        } else if (fault instanceof Fault.FlapNode) {
+            return awaitEvent(fault, nodes, event -> event.kind() == Occurrence.Kind.CRASHED, missingTarget);
+        }
+        return FaultEffect.HIT;
+    }
+
+    private FaultEffect awaitEvent(Fault fault, List<NodeId> nodes, Predicate<Occurrence> isHit, String otherwise) {
+        long endNanos = fault.forNanos() == 0 ? Long.MAX_VALUE : simulation.now() + fault.forNanos();
+        boolean[] hasHit = {false};
+        waits.add(event -> {
+            hasHit[0] = event.atNanos() <= endNanos && isHit.test(event) && nodes.contains(event.node());
+            return hasHit[0] || event.atNanos() > endNanos;
+        });
+        return () -> hasHit[0] ? null : otherwise;
+    }
+
+    /** Called after every event. */
+    void after(Occurrence occurrence) {
+        waits.removeIf(wait -> wait.test(occurrence));
+    }
+
+    /** Returns the drift to which a clock returns after a random fault. */
+    long writtenDriftPpb(NodeId node) {
+        return writtenDrifts.getOrDefault(node, 0L);
+    }
+
+    /** Marks the end of random faults, each of which has ended by itself, without repairing any other fault. */
+    void endRandomFaults(Choices.Stream choices) {
+        if (legacy || activeCuts == 0) {
+            apply(new Fault.Heal(simulation.now()), choices);
+        }
+        if (legacy) {
+            apply(new Fault.Restart(simulation.now(), Target.Then.ALL), choices);
+        }
+    }
+
+    /** Returns a test of whether a node's latest process is the one that runs now, so that a crash undoes only itself. */
+    Predicate<NodeId> rememberProcesses(List<NodeId> nodes) {
+        Map<NodeId, Integer> running = new TreeMap<>();
+        nodes.stream().filter(simulation::isUp).forEach(id -> running.put(id, simulation.incarnation(id)));
+        return id -> legacy || running.getOrDefault(id, -1) == simulation.incarnation(id);
+    }
+
+    private void crashTemporarily(List<NodeId> nodes, boolean silent, long lasting) {
+        Predicate<NodeId> isVictim = rememberProcesses(nodes);
+        nodes.forEach(id -> simulation.crash(id, silent));
+        scheduleAfter(lasting, () -> nodes.stream().filter(isVictim).forEach(simulation::restart));
     }
 
     boolean hasLastingImpairment() {
@@ -147,8 +239,7 @@ final class FaultApplier {
     private void applyToRunningNodes(Fault fault, List<NodeId> nodes) {
         long lasting = fault.forNanos();
         if (fault instanceof Fault.Crash crash) {
-            nodes.forEach(id -> simulation.crash(id, crash.silent()));
-            scheduleAfter(lasting, () -> nodes.forEach(simulation::restart));
+            crashTemporarily(nodes, crash.silent(), lasting);
         } else if (fault instanceof Fault.Pause) {
             nodes.forEach(id -> simulation.pause(id, lasting));
         } else if (fault instanceof Fault.Suspend) {
@@ -162,10 +253,10 @@ final class FaultApplier {
             long end = simulation.now() + lasting;
             nodes.forEach(id -> runFlapCycle(id, flap, end));
         } else if (fault instanceof Fault.SlowDisk slow) {
-            slowDownTemporarily(nodes, slow.byNanos(), lasting, simulation::slowDisk);
+            slowDownTemporarily(nodes, slow.byNanos(), lasting, slowDisks, simulation::slowDisk);
         } else if (fault instanceof Fault.SlowNode slow) {
             assumptions.markBroken(Assumption.SYNCHRONY, "a node was slow");
-            slowDownTemporarily(nodes, slow.byNanos(), lasting, simulation::slowNode);
+            slowDownTemporarily(nodes, slow.byNanos(), lasting, slowNodes, simulation::slowNode);
         } else if (fault instanceof Fault.FailDisk) {
             hasLastingImpairment = true;
             nodes.forEach(simulation::failDisk);
@@ -174,13 +265,25 @@ final class FaultApplier {
         }
     }
 
-    private void slowDownTemporarily(List<NodeId> nodes, long byNanos, long lasting, BiConsumer<NodeId, Long> change) {
+    private void slowDownTemporarily(
+            List<NodeId> nodes,
+            long byNanos,
+            long lasting,
+            Map<NodeId, List<Long>> active,
+            BiConsumer<NodeId, Long> change) {
         hasLastingImpairment |= lasting == 0;
         nodes.forEach(id -> change.accept(id, byNanos));
-        scheduleAfter(lasting, () -> nodes.forEach(id -> change.accept(id, 0L)));
+        nodes.forEach(id -> active.computeIfAbsent(id, any -> new ArrayList<>()).add(byNanos));
+        scheduleAfter(lasting, () -> {
+            for (NodeId id : nodes) {
+                List<Long> delays = active.get(id);
+                delays.remove(Long.valueOf(byNanos));
+                change.accept(id, legacy || delays.isEmpty() ? 0L : delays.get(delays.size() - 1));
+            }
+        });
     }
 
-    private void applyToLinks(Fault fault) {
+    private FaultEffect applyToLinks(Fault fault) {
         long lasting = fault.forNanos();
         if (fault instanceof Fault.Clog || fault instanceof Fault.SlowLink || fault instanceof Fault.Match) {
             assumptions.markBroken(Assumption.NO_MESSAGE_FAULTS, "a fault drops, delays or alters selected messages");
@@ -188,29 +291,47 @@ final class FaultApplier {
         if (fault instanceof Fault.Partition partition) {
             simulation.partition(partition.groups(), partition.silent());
             scheduleUnlessHealed(lasting, () -> simulation.healPartition(partition.groups()));
+            return FaultEffect.hitIf(cutsLink(partition), NO_LINK);
         } else if (fault instanceof Fault.Cut cut) {
-            cutLinks(cut.links(), cut.silent(), lasting);
+            return cutLinks(cut.links(), cut.silent(), lasting);
         } else if (fault instanceof Fault.Heal) {
+            FaultEffect effect = FaultEffect.hitIf(activeCuts > 0, "no link was cut");
             healCount++;
+            activeCuts = 0;
             simulation.healAll();
-        } else if (fault instanceof Fault.Members members) {
-            if (members.atNanos() > 0) {
-                system.changeMembers(simulation, members.voters());
-            }
+            return effect;
+        } else if (fault instanceof Fault.Members members && (legacy ? members.atNanos() : simulation.now()) > 0) {
+            boolean differs = !new TreeSet<>(system.voters(simulation)).equals(new TreeSet<>(members.voters()));
+            system.changeMembers(simulation, members.voters());
+            return FaultEffect.hitIf(differs, "these were the voters already");
         } else if (fault instanceof Fault.Clog clog) {
-            scheduleAfter(lasting, messages.startHoldingMessages(clog.links()));
+            return endAfter(lasting, messages.startHoldingMessages(clog.links()));
         } else if (fault instanceof Fault.SlowLink slow) {
-            scheduleAfter(lasting, messages.startDelayingMessages(slow.links(), slow.byNanos()));
+            return endAfter(lasting, messages.startDelayingMessages(slow.links(), slow.byNanos()));
         } else if (fault instanceof Fault.FlapLink flap) {
-            runFlapCycle(flap, simulation.now() + lasting);
+            return runFlapCycle(flap, simulation.now() + lasting);
         } else if (fault instanceof Fault.Match match) {
-            messages.activateMatchFault(match);
+            return messages.activateMatchFault(match);
         } else if (fault instanceof Fault.Release release) {
-            messages.releaseHeldMessages(release.messages());
+            return messages.releaseHeldMessages(release.messages());
         }
+        return FaultEffect.HIT;
     }
 
-    private void cutLinks(LinkPattern links, boolean silent, long forNanos) {
+    private FaultEffect endAfter(long nanos, MessageFaultInterceptor.ActiveFault fault) {
+        scheduleAfter(nanos, () -> messages.deactivate(fault));
+        return fault;
+    }
+
+    private boolean cutsLink(Fault.Partition partition) {
+        List<NodeId> nodes = partition.named();
+        return nodes.stream().anyMatch(one -> nodes.stream()
+                .anyMatch(other -> simulation.hasLink(one, other)
+                        && partition.groups().stream()
+                                .noneMatch(group -> group.contains(one) && group.contains(other))));
+    }
+
+    private FaultEffect cutLinks(LinkPattern links, boolean silent, long forNanos) {
         List<NodeId[]> cuts = new ArrayList<>();
         for (NodeId from : simulation.nodes()) {
             for (NodeId to : simulation.nodes()) {
@@ -221,15 +342,18 @@ final class FaultApplier {
         }
         cuts.forEach(link -> simulation.cut(link[0], link[1], silent));
         scheduleUnlessHealed(forNanos, () -> cuts.forEach(link -> simulation.heal(link[0], link[1])));
+        return FaultEffect.hitIf(cuts.stream().anyMatch(link -> simulation.hasLink(link[0], link[1])), NO_LINK);
     }
 
     /** Simulates a flapping link: cuts the link for a while, and schedules the next cut, until the time {@code end}. */
-    private void runFlapCycle(Fault.FlapLink flap, long end) {
+    private FaultEffect runFlapCycle(Fault.FlapLink flap, long end) {
         long left = end - simulation.now();
-        if (left > 0) {
-            cutLinks(flap.links(), false, Math.min(left, flap.downNanos()));
-            scheduleAfter(flap.downNanos() + flap.upNanos(), () -> runFlapCycle(flap, end));
+        if (left <= 0) {
+            return () -> NO_LINK;
         }
+        FaultEffect effect = cutLinks(flap.links(), false, Math.min(left, flap.downNanos()));
+        scheduleAfter(flap.downNanos() + flap.upNanos(), () -> runFlapCycle(flap, end));
+        return effect;
     }
 
     /**
@@ -239,8 +363,7 @@ final class FaultApplier {
     private void runFlapCycle(NodeId id, Fault.FlapNode flap, long end) {
         long left = end - simulation.now();
         if (left > 0) {
-            simulation.crash(id, false);
-            scheduleAfter(Math.min(left, flap.downNanos()), () -> simulation.restart(id));
+            crashTemporarily(List.of(id), false, Math.min(left, flap.downNanos()));
             scheduleAfter(flap.downNanos() + flap.upNanos(), () -> runFlapCycle(id, flap, end));
         }
     }
@@ -256,8 +379,10 @@ final class FaultApplier {
      */
     private void scheduleUnlessHealed(long nanos, Runnable action) {
         int before = healCount;
+        activeCuts++;
         scheduleAfter(nanos, () -> {
             if (healCount == before) {
+                activeCuts--;
                 action.run();
             }
         });

@@ -1,5 +1,6 @@
 package dev.regente.sim.run;
 
+import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Occurrence;
@@ -8,10 +9,15 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.PropositionEvaluator;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.PropertyType;
+import dev.regente.sim.scenario.Proposition;
+import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
 import dev.regente.sim.scenario.Units;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Applies the faults of a scenario to a simulated run: at their scheduled times, when their conditions become true, or
@@ -23,6 +29,7 @@ final class FaultScheduler implements Checker {
         final Fault.When fault;
         final Choices.Stream choices;
         boolean heldBefore;
+        NodeId previousNode;
         int count;
         boolean happened;
 
@@ -33,8 +40,7 @@ final class FaultScheduler implements Checker {
 
         String explainWhyMissed(long endNanos) {
             if (count >= fault.nth()) {
-                return "the run ended at " + Units.formatDuration(endNanos) + " (set by the key until), before the"
-                        + " fault was due";
+                return describeEarlyEnd(endNanos);
             }
             return count == 0
                     ? fault.what() + " never came true"
@@ -42,20 +48,33 @@ final class FaultScheduler implements Checker {
         }
     }
 
+    /** A fault of the scenario, and the time at which it is due. */
+    private record Timed(Fault fault, long atNanos) {}
+
+    private record Applied(Fault fault, FaultEffect effect) {}
+
+    private final boolean legacy;
     private final Simulation simulation;
     private final PropositionEvaluator propositions;
+    private final MessageFaultInterceptor messages;
     private final FaultApplier effects;
     private final List<ConditionalFault> conditional = new ArrayList<>();
     private final List<Fault> randomFaults = new ArrayList<>();
-    private final List<Fault> timed = new ArrayList<>();
-    private final List<MissedFault> withoutTarget = new ArrayList<>();
+    private final List<Timed> timed = new ArrayList<>();
+    private final List<Applied> applied = new ArrayList<>();
     private long lastFaultNanos;
 
     FaultScheduler(
-            Simulation simulation, SystemRun system, PropositionEvaluator propositions, Assumptions assumptions) {
+            Scenario scenario,
+            Simulation simulation,
+            SystemRun system,
+            PropositionEvaluator propositions,
+            Assumptions assumptions) {
         this.simulation = simulation;
         this.propositions = propositions;
-        this.effects = new FaultApplier(simulation, system, assumptions, this::recordFaultEnd);
+        this.legacy = LibrarySettings.hasLegacyVerdicts(scenario.cluster());
+        this.messages = new MessageFaultInterceptor(simulation, legacy, this::recordFaultEnd);
+        this.effects = new FaultApplier(simulation, system, assumptions, messages, legacy);
     }
 
     private void recordFaultEnd(long nanos) {
@@ -69,13 +88,16 @@ final class FaultScheduler implements Checker {
 
     /** Returns the faults that did not happen in a run that ended at the given moment. */
     List<MissedFault> findMissedFaults(long endNanos) {
-        List<MissedFault> missed = new ArrayList<>(withoutTarget);
-        for (Fault fault : timed) {
-            if (fault.atNanos() > endNanos) {
-                missed.add(new MissedFault(
-                        fault,
-                        "the run ended at " + Units.formatDuration(endNanos) + " (set by"
-                                + " the key until), before the fault was due"));
+        List<MissedFault> missed = new ArrayList<>();
+        for (Applied each : applied) {
+            String why = each.effect().explainMiss();
+            if (why != null && each.fault().atNanos() <= endNanos) {
+                missed.add(new MissedFault(each.fault(), why));
+            }
+        }
+        for (Timed each : timed) {
+            if (each.atNanos() > endNanos) {
+                missed.add(new MissedFault(each.fault(), describeEarlyEnd(endNanos)));
             }
         }
         for (ConditionalFault each : conditional) {
@@ -86,12 +108,22 @@ final class FaultScheduler implements Checker {
         return missed;
     }
 
+    private static String describeEarlyEnd(long endNanos) {
+        return "the run ended at " + Units.formatDuration(endNanos)
+                + " (set by the key until), before the fault was due";
+    }
+
     /**
      * Returns the virtual time at which the last fault ends, as far as it is known now. The time can still move later,
      * for example when the condition of a fault becomes true.
      */
     long lastFaultEndNanos() {
-        return lastFaultNanos;
+        return Math.max(lastFaultNanos, messages.lastHitNanos());
+    }
+
+    /** Like {@link #lastFaultEndNanos}, for written expectations: a lasting message fault counts only with its first hit. */
+    long deadlinesBeginNanos() {
+        return legacy ? lastFaultEndNanos() : lastFaultNanos;
     }
 
     /** Returns the virtual time at which the latest fault so far began; negative before the first one. */
@@ -112,8 +144,8 @@ final class FaultScheduler implements Checker {
             Fault fault = faults.get(i);
             Choices.Stream choices = simulation.choices().stream("fault/" + i);
             if (fault instanceof Fault.Drawn drawn) {
-                timed.add(fault);
                 long moment = choices.between(drawn.fromNanos(), drawn.toNanos());
+                timed.add(new Timed(fault, moment));
                 recordFaultEnd(moment + drawn.then().endNanos());
                 simulation.at(moment, s -> apply(fault, drawn.then(), choices));
                 continue;
@@ -123,9 +155,11 @@ final class FaultScheduler implements Checker {
                 conditional.add(new ConditionalFault(when, choices));
                 continue;
             }
-            timed.add(fault);
+            timed.add(new Timed(fault, fault.atNanos()));
             if (fault instanceof Fault.Every every) {
-                new RandomFaultInjector(simulation, effects, every, choices, randomFaults::add).schedule();
+                applied.add(new Applied(
+                        fault,
+                        new RandomFaultInjector(simulation, effects, every, choices, randomFaults::add).schedule()));
             } else if (fault.atNanos() == 0 && affectsMessages(fault)) {
                 // Apply the fault at once, before the nodes start and send their first messages.
                 apply(fault, fault, choices);
@@ -135,22 +169,22 @@ final class FaultScheduler implements Checker {
         }
     }
 
-    /** Schedules one more fault while the run goes on. */
+    /** Schedules one more fault while the run goes on. It is no line of the scenario, so it may hit nothing. */
     void scheduleAdditionalFault(Fault fault) {
         recordFaultEnd(fault.endNanos());
-        simulation.at(fault.atNanos(), s -> apply(fault, fault, simulation.choices().stream("fault/live")));
+        simulation.at(fault.atNanos(), s -> effects.apply(fault, simulation.choices().stream("fault/live")));
     }
 
     /**
-     * Applies a fault, and records it as missed if it affects no node. A fault that restarts all stopped nodes is never
+     * Applies a fault, and keeps its effect for the report. A fault that restarts all stopped nodes is never
      * recorded as missed, because it is normal that no node is stopped.
      *
      * @param scheduled the fault as the scenario lists it, which may wrap {@code fault} in a condition or a random time
      */
     private void apply(Fault scheduled, Fault fault, Choices.Stream choices) {
-        String why = effects.apply(fault, choices);
-        if (why != null && !(fault instanceof Fault.Restart && fault.target() == Target.Then.ALL)) {
-            withoutTarget.add(new MissedFault(scheduled, why));
+        FaultEffect effect = effects.apply(fault, choices);
+        if (!(fault instanceof Fault.Restart && fault.target() == Target.Then.ALL)) {
+            applied.add(new Applied(scheduled, effect));
         }
     }
 
@@ -165,25 +199,26 @@ final class FaultScheduler implements Checker {
         return fault instanceof Fault.Match || fault instanceof Fault.Clog || fault instanceof Fault.SlowLink;
     }
 
-    /** Returns whether a fault waits for a condition. */
-    boolean hasConditionalFaults() {
-        return !conditional.isEmpty();
-    }
-
     @Override
     public void after(Occurrence o, World world) {
+        effects.after(o);
         for (int i = 0; i < conditional.size(); i++) {
-            scheduleIfConditionMet(conditional.get(i), world);
+            scheduleIfConditionMet(conditional.get(i), o.node(), world);
         }
     }
 
     /**
-     * Schedules the fault once its condition has become true the required number of times. Only a change from false to
-     * true counts.
+     * Schedules the fault once its condition has become true the required number of times. A state counts when it
+     * changes from false to true, and a moment counts each time.
      */
-    private void scheduleIfConditionMet(ConditionalFault each, World world) {
-        boolean now = propositions.holds(each.fault.what(), world);
-        if (now && !each.heldBefore && ++each.count == each.fault.nth()) {
+    private void scheduleIfConditionMet(ConditionalFault each, NodeId node, World world) {
+        Proposition what = each.fault.what();
+        boolean now = (legacy || propositions.canEvaluate(what, world)) && propositions.holds(what, world);
+        // The start of a process is one event for each of its kernels.
+        boolean isSameStart = what.type() == PropertyType.STARTED && Objects.equals(node, each.previousNode);
+        boolean isNew = !each.heldBefore || (!legacy && what.isMoment() && !what.negated() && !isSameStart);
+        each.previousNode = node;
+        if (now && isNew && ++each.count == each.fault.nth()) {
             Fault then = each.fault.then();
             long moment = world.now() + then.atNanos();
             recordFaultEnd(moment + then.endNanos() - then.atNanos());

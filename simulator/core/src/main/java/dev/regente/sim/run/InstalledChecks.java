@@ -10,8 +10,11 @@ import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
+import dev.regente.sim.scenario.Subject;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -21,15 +24,15 @@ import java.util.TreeSet;
  * still go ahead, and list what is not checked. The recording of an earlier release keeps the checkers that it had.
  */
 final class InstalledChecks {
-    private static final String MAJORITY = "bully, ring or random at the level tokens or leased";
-    private static final String TIMELY =
-            ", fixed members, and a network that loses nothing and whose latency is fixed or uniform, at most (timeout - heartbeat) / 3";
+    static final String EXPECT = "expect";
+    static final String WORKLOAD = "workload.app: ";
 
     /** A property, and the text of the expectation or fault that names it. */
     private record Use(String text, Proposition what) {}
 
     private final Scenario scenario;
     private final boolean legacy;
+    private final boolean ignoresWorkload;
     private final List<Use> uses = new ArrayList<>();
     private final List<Checker> checkers = new ArrayList<>();
     private final Set<String> requested = new TreeSet<>();
@@ -37,6 +40,7 @@ final class InstalledChecks {
     InstalledChecks(Scenario scenario, SystemRun system, LeaderView view) {
         this.scenario = scenario;
         this.legacy = LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_CHECKS);
+        this.ignoresWorkload = system.ignoresWorkload();
         collectUses();
         if (system.claims().isPresent()) {
             checkers.add(new OneLeaderCheck(view));
@@ -49,14 +53,7 @@ final class InstalledChecks {
 
     private void collectUses() {
         Expect.Goals goals = scenario.expect().at(scenario.cluster().safety());
-        goals.always().forEach(what -> uses.add(new Use("always " + what, what)));
-        goals.sometimes().forEach(what -> uses.add(new Use("sometimes " + what, what)));
-        goals.eventually().forEach(goal -> uses.add(new Use(goal.toString(), goal.what())));
-        goals.holdsAt().forEach(goal -> uses.add(new Use(goal.toString(), goal.what())));
-        for (Expect.LeadsTo goal : goals.leadsTo()) {
-            uses.add(new Use(goal.toString(), goal.from()));
-            uses.add(new Use(goal.toString(), goal.to()));
-        }
+        goals.propositionsByText().forEach((text, all) -> all.forEach(what -> uses.add(new Use(text, what))));
         for (Fault fault : scenario.faults()) {
             if (fault instanceof Fault.When when) {
                 uses.add(new Use(when.text(), when.what()));
@@ -94,12 +91,16 @@ final class InstalledChecks {
         if (isAboutWrites(property)) {
             return scenario.workload().app().equals(ScenarioRun.REGISTER);
         }
-        return !new Proposition(property, List.of(), false).isCheck()
+        return !createProposition(property).isCheck()
                 || checkers.stream().anyMatch(each -> each.checkedProperties().contains(property));
     }
 
     private static boolean isAboutWrites(String property) {
-        return property.contains("stale-write");
+        return createProposition(property).subjects().contains(Subject.WRITE);
+    }
+
+    private static Proposition createProposition(String property) {
+        return new Proposition(property, List.of(), false);
     }
 
     private ScenarioException createRefusal(String property) {
@@ -115,18 +116,7 @@ final class InstalledChecks {
             return "a checker that lists it in checkedProperties(), and the system " + scenario.system() + " has none";
         }
         Scenario.Cluster cluster = scenario.cluster();
-        String needed =
-                switch (property) {
-                    case "one-leader-per-term", "tokens-only-grow" -> "an algorithm whose leaders have terms";
-                    case "ended-lead-stays-ended", "warned-before-loss" -> "database, " + MAJORITY;
-                    case "leader-within-bound" -> "database, " + MAJORITY + ", and fixed members";
-                    case "followed-within-bound", "no-votes-when-cut-off" -> MAJORITY + ", and fixed members";
-                    case "one-leader-once-connected" -> MAJORITY + ", and a fault that changes the members";
-                    case "terms-bounded", "leader-changes-bounded" -> MAJORITY + TIMELY;
-                    case "undisturbed-lead" -> "bully, ring or random at the level leased" + TIMELY;
-                    default -> MAJORITY;
-                };
-        return needed + " (here: " + cluster.algorithm() + ", "
+        return createProposition(property).type().requirement() + " (here: " + cluster.algorithm() + ", "
                 + (cluster.heartbeatNanos() == 0 ? "heartbeat: off" : "safety: " + cluster.safety()) + ")";
     }
 
@@ -139,13 +129,29 @@ final class InstalledChecks {
         return requested.contains(property);
     }
 
-    /** Returns the expectations whose check has not watched the whole run so far. */
-    List<String> listUnchecked() {
-        return uses.stream()
-                .filter(use -> !isChecked(use.what().name()))
-                .map(Use::text)
-                .distinct()
-                .toList();
+    /** Returns why nothing has watched a line of the scenario for the whole run so far, by the line's text. */
+    Map<String, String> explainUnchecked() {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        for (Use use : uses) {
+            if (!isChecked(use.what().name())) {
+                reasons.put(
+                        use.text(),
+                        legacy
+                                ? "up to release 0.7, nothing checked it"
+                                : "it needs " + describeRequirement(use.what().name()));
+            }
+        }
+        if (LibrarySettings.hasLegacyVerdicts(scenario.cluster())) {
+            return reasons;
+        }
+        String level = scenario.cluster().safety();
+        if (scenario.expect().isOnlyForOtherLevels(level)) {
+            reasons.put(EXPECT, "all of it is for other levels than cluster.safety: " + level);
+        }
+        if (ignoresWorkload) {
+            reasons.put(WORKLOAD + scenario.workload().app(), "this algorithm has only the workload register");
+        }
+        return reasons;
     }
 
     /** Refuses a run in which no kernel could say who leads. A system does not tell that in advance. */

@@ -1,6 +1,7 @@
 package dev.regente.sim.run;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
@@ -68,6 +69,7 @@ final class MajorityLeaderMetrics implements Checker {
         countUntil(world.now());
         ledUntilNanos = 0;
         int newest = 0;
+        boolean goesOn = false;
         for (NodeId leader : view.leaders(world)) {
             if (changesMembers
                     ? reachesMajority(leader, world)
@@ -76,10 +78,13 @@ final class MajorityLeaderMetrics implements Checker {
                 ledUntilNanos =
                         Math.max(ledUntilNanos, local == Long.MAX_VALUE ? local : world.trueNanos(leader, local));
                 newest = Math.max(newest, view.leadNumber(leader));
+                goesOn |= view.leadNumber(leader) == leadership;
             }
         }
         if (timeToReplaceMillis == null) {
-            trackReplacement(newest, occurrence);
+            // When a split brain heals, the leader of the minority has not replaced that of the majority.
+            boolean isElection = occurrence.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance);
+            trackReplacement(goesOn && !isElection ? leadership : newest, occurrence);
         }
     }
 

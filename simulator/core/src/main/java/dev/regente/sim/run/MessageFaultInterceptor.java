@@ -6,6 +6,7 @@ import dev.regente.sim.core.Simulation;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.LinkPattern;
 import dev.regente.sim.scenario.MessagePattern;
+import dev.regente.sim.scenario.SpellingSuggestions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -14,16 +15,22 @@ import java.util.function.LongConsumer;
  * Applies the currently active faults to each message that is sent in a simulated run. There are three kinds of such
  * faults: a {@code match} fault drops, delays, duplicates, corrupts or holds the messages that match a pattern; a slow
  * link delays all its messages; and a clogged link holds all its messages back until the fault ends.
+ *
+ * <p>If several faults select one message, their delays add up, and the most harmful of their other actions applies.
  */
 final class MessageFaultInterceptor implements Interceptor {
+    private static final List<Action> BY_HARM =
+            List.of(Action.PASS, Action.DELAY, Action.DUPLICATE, Action.CORRUPT, Action.HOLD, Action.DROP);
+
     /** An active fault, and the messages that it affects. */
-    private static final class ActiveFault {
+    final class ActiveFault implements FaultEffect {
         final int number;
         final MessagePattern messages;
         final int nth;
         final Verdict verdict;
         final long untilNanos;
         int seen;
+        boolean hasHit;
 
         ActiveFault(int number, MessagePattern messages, int nth, Verdict verdict, long untilNanos) {
             this.number = number;
@@ -32,41 +39,80 @@ final class MessageFaultInterceptor implements Interceptor {
             this.verdict = verdict;
             this.untilNanos = untilNanos;
         }
+
+        @Override
+        public String explainMiss() {
+            if (hasHit) {
+                return null;
+            } else if (seen > 0) {
+                return seen < nth
+                        ? "only " + seen + " of the required " + nth + " messages were sent"
+                        : "another fault took its messages";
+            }
+            String type = messages.type();
+            List<String> sent = List.copyOf(simulation.traffic().byType().keySet());
+            return type == null || sent.stream().anyMatch(type::equalsIgnoreCase)
+                    ? "no such message was sent on its links while it lasted"
+                    : "no " + type + " was sent" + SpellingSuggestions.formatSuggestion(type, sent);
+        }
     }
 
     private final Simulation simulation;
-    private final LongConsumer onHit;
+    private final LongConsumer onFirstHit;
     private final List<ActiveFault> rules = new ArrayList<>();
+    private final boolean legacy;
     private int lastNumber;
+    private long lastHitNanos;
 
     /**
      * Creates an interceptor without active faults.
      *
-     * @param onHit is called with the current time whenever a fault affects a message
+     * @param legacy whether only the first fault applies to a message, as up to release 0.8
+     * @param onFirstHit is called with the current time when a fault affects its first message
      */
-    MessageFaultInterceptor(Simulation simulation, LongConsumer onHit) {
+    MessageFaultInterceptor(Simulation simulation, boolean legacy, LongConsumer onFirstHit) {
+        this.legacy = legacy;
         this.simulation = simulation;
-        this.onHit = onHit;
+        this.onFirstHit = onFirstHit;
     }
 
     @Override
     public Verdict sent(NodeId from, NodeId to, String type, Object message) {
-        Verdict verdict = Verdict.PASS;
-        for (int i = 0; i < rules.size(); i++) {
-            ActiveFault rule = rules.get(i);
+        List<ActiveFault> selecting = new ArrayList<>();
+        Verdict worst = Verdict.PASS;
+        for (ActiveFault rule : rules) {
             if (simulation.now() <= rule.untilNanos && rule.messages.matches(from, to, type)) {
                 rule.seen++;
-                if (verdict.equals(Verdict.PASS) && (rule.nth == 0 || rule.nth == rule.seen)) {
-                    verdict = rule.verdict;
-                    onHit.accept(simulation.now());
+                if ((rule.nth == 0 || rule.nth == rule.seen) && (!legacy || selecting.isEmpty())) {
+                    selecting.add(rule);
+                    worst = BY_HARM.indexOf(rule.verdict.action()) > BY_HARM.indexOf(worst.action())
+                            ? rule.verdict
+                            : worst;
                 }
             }
         }
-        return verdict;
+        boolean travels = worst.action() != Action.DROP && worst.action() != Action.HOLD;
+        long delayNanos = 0;
+        for (ActiveFault rule : selecting) {
+            if (rule.verdict.equals(worst) || (travels && rule.verdict.action() == Action.DELAY)) {
+                delayNanos += rule.verdict.nanos();
+                lastHitNanos = simulation.now();
+                if (!rule.hasHit) {
+                    rule.hasHit = true;
+                    onFirstHit.accept(lastHitNanos);
+                }
+            }
+        }
+        return new Verdict(worst.action(), delayNanos, worst.by());
+    }
+
+    /** Returns the time at which a fault has last affected a message. */
+    long lastHitNanos() {
+        return lastHitNanos;
     }
 
     /** Activates the given fault now. */
-    void activateMatchFault(Fault.Match match) {
+    FaultEffect activateMatchFault(Fault.Match match) {
         int number = ++lastNumber;
         Verdict verdict =
                 switch (match.action()) {
@@ -77,47 +123,46 @@ final class MessageFaultInterceptor implements Interceptor {
                     case HOLD -> Verdict.hold(number);
                 };
         long until = match.forNanos() == 0 ? Long.MAX_VALUE : simulation.now() + match.forNanos();
-        addRule(new ActiveFault(number, match.messages(), match.nth(), verdict, until));
+        return activate(new ActiveFault(number, match.messages(), match.nth(), verdict, until));
     }
 
     /**
-     * Ends every fault that holds messages back and has exactly the given message pattern, and delivers the messages
+     * Ends every fault that holds messages back and has the given message pattern, and delivers the messages
      * that those faults held.
      */
-    void releaseHeldMessages(MessagePattern messages) {
+    FaultEffect releaseHeldMessages(MessagePattern messages) {
         List<ActiveFault> holds = rules.stream()
-                .filter(rule -> rule.verdict.action() == Action.HOLD && rule.messages.equals(messages))
+                .filter(rule -> rule.verdict.action() == Action.HOLD)
+                .filter(rule -> legacy
+                        ? rule.messages.equals(messages)
+                        : rule.messages.toString().equalsIgnoreCase(messages.toString()))
                 .toList();
         holds.forEach(this::deactivate);
+        return FaultEffect.hitIf(
+                holds.stream().anyMatch(rule -> rule.hasHit), "no fault with the same pattern held a message");
     }
 
-    /**
-     * Starts to hold back all messages on the given links. Returns an action that ends the fault and delivers the
-     * messages.
-     */
-    Runnable startHoldingMessages(LinkPattern links) {
+    /** Starts to hold back all messages on the given links. */
+    ActiveFault startHoldingMessages(LinkPattern links) {
         int number = ++lastNumber;
         return activate(
                 new ActiveFault(number, new MessagePattern(null, links), 0, Verdict.hold(number), Long.MAX_VALUE));
     }
 
-    /** Starts to delay all messages on the given links by {@code byNanos}. Returns an action that ends the fault. */
-    Runnable startDelayingMessages(LinkPattern links, long byNanos) {
+    /** Starts to delay all messages on the given links by {@code byNanos}. */
+    ActiveFault startDelayingMessages(LinkPattern links, long byNanos) {
         return activate(new ActiveFault(
                 ++lastNumber, new MessagePattern(null, links), 0, Verdict.delay(byNanos), Long.MAX_VALUE));
     }
 
-    private Runnable activate(ActiveFault rule) {
-        addRule(rule);
-        return () -> deactivate(rule);
-    }
-
-    private void addRule(ActiveFault rule) {
+    private ActiveFault activate(ActiveFault rule) {
         rules.add(rule);
         simulation.intercept(this);
+        return rule;
     }
 
-    private void deactivate(ActiveFault rule) {
+    /** Ends a fault, and delivers the messages that it has held. */
+    void deactivate(ActiveFault rule) {
         rules.remove(rule);
         if (rule.verdict.action() == Action.HOLD) {
             simulation.release(rule.number);

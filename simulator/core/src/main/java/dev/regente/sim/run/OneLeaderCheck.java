@@ -5,6 +5,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.scenario.PropertyType;
 import java.util.List;
 import java.util.Set;
 
@@ -13,7 +14,7 @@ import java.util.Set;
  * (guarantee S2 in {@code docs/concepts/guarantees.md}). Each split brain is reported only once, when it begins.
  */
 final class OneLeaderCheck implements Checker {
-    static final String PROPERTY = "one-leader-at-a-time";
+    static final String PROPERTY = PropertyType.ONE_LEADER_AT_A_TIME.key();
 
     private final LeaderView view;
     private boolean violated;

@@ -14,11 +14,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Injects random faults into a simulated run at intervals, as a {@link Fault.Every} in the scenario describes. Each
- * fault is drawn at the moment at which it happens. When the period of random faults ends, everything is repaired: all
- * processes run, all links pass messages, and disks and clocks have their usual speed.
+ * fault is drawn at the moment at which it happens. Each one ends by the end of the period of random faults, and
+ * leaves the other faults of the scenario in force.
  *
  * <p>With the option {@code swarm}, each run uses only a random subset of the kinds of faults, because some bugs appear
  * only when other kinds of faults do not mask them (Groce and others, Swarm Testing, ISSTA 2012).
@@ -33,6 +34,7 @@ final class RandomFaultInjector {
     private final Choices.Stream choices;
     private final Consumer<Fault> onDrawn;
     private final SortedMap<Chaos, Integer> weights;
+    private final List<FaultEffect> drawnEffects = new ArrayList<>();
 
     /**
      * Creates the injector.
@@ -70,14 +72,13 @@ final class RandomFaultInjector {
         return kept;
     }
 
-    /** Schedules the first random fault, and the repair at the end of the period of random faults. */
-    void schedule() {
+    /** Schedules the first random fault, and the end of the period of random faults. */
+    FaultEffect schedule() {
         scheduleNext(every.atNanos());
-        // Repair whatever is still broken, such as a node that stayed down.
-        simulation.at(every.untilNanos(), s -> {
-            effects.apply(new Fault.Heal(now()), choices);
-            effects.apply(new Fault.Restart(now(), Target.Then.ALL), choices);
-        });
+        simulation.at(every.untilNanos(), s -> effects.endRandomFaults(choices));
+        return () -> drawnEffects.stream().anyMatch(effect -> effect.explainMiss() == null)
+                ? null
+                : "it drew no fault that hit anything";
     }
 
     private void scheduleNext(long from) {
@@ -93,15 +94,21 @@ final class RandomFaultInjector {
     private void drawAndApplyFault() {
         long left = every.untilNanos() - simulation.now();
         long lasting = Math.max(MILLI, Math.min(left - MILLI, every.lasting().draw(choices)));
-        Target one = Target.of(pickRandomNode());
+        NodeId node = pickRandomNode();
+        Target one = Target.of(node);
         switch (drawKind()) {
             case CRASH_RESTART -> apply(new Fault.Crash(now(), one, choices.choose(2) == 1, lasting));
             case CRASH_LEADER -> apply(new Fault.Crash(now(), Target.Then.LEADER, choices.choose(2) == 1, lasting));
             case POWER_CUT -> apply(new Fault.Crash(now(), Target.Then.ALL, true, lasting));
             case DISK_LOSS -> {
+                Predicate<NodeId> isVictim = effects.rememberProcesses(List.of(node));
                 apply(new Fault.Crash(now(), one, true, 0));
                 apply(new Fault.Wipe(now(), one));
-                effects.scheduleAfter(lasting, () -> apply(new Fault.Restart(now(), one)));
+                effects.scheduleAfter(lasting, () -> {
+                    if (isVictim.test(node)) {
+                        apply(new Fault.Restart(now(), one));
+                    }
+                });
             }
             case PAUSE_ONE -> apply(new Fault.Pause(now(), one, lasting));
             case PAUSE_LEADER -> apply(new Fault.Pause(now(), Target.Then.LEADER, lasting));
@@ -133,7 +140,8 @@ final class RandomFaultInjector {
             case JUMP_CLOCK -> apply(new Fault.JumpClock(now(), one, choices.between(100 * MILLI, 5_000 * MILLI)));
             case DRIFT_CLOCK -> {
                 apply(new Fault.DriftClock(now(), one, choices.between(0, 2 * MAX_DRIFT_PPB) - MAX_DRIFT_PPB));
-                effects.scheduleAfter(lasting, () -> apply(new Fault.DriftClock(now(), one, 0)));
+                effects.scheduleAfter(
+                        lasting, () -> apply(new Fault.DriftClock(now(), one, effects.writtenDriftPpb(node))));
             }
             case FLAP_ONE ->
                 apply(new Fault.FlapNode(
@@ -159,7 +167,7 @@ final class RandomFaultInjector {
 
     private void apply(Fault fault) {
         onDrawn.accept(fault);
-        effects.apply(fault, choices);
+        drawnEffects.add(effects.apply(fault, choices, false));
     }
 
     private long now() {

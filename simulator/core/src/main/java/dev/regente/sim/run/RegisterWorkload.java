@@ -9,6 +9,7 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.property.PropositionEvaluator;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +129,7 @@ final class RegisterWorkload implements Checker {
     }
 
     private void applyWriteToRegister(Write write) {
+        propositions.evidence().add(Subject.WRITE);
         boolean stale = write.lead() < newestLead;
         boolean isAccepted = acceptsToken(write.token());
         if (isAccepted) {

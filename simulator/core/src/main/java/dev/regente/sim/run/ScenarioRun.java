@@ -17,11 +17,14 @@ import dev.regente.sim.property.GuaranteeViolationPolicy;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.property.PropositionEvaluator;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +32,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Runs a scenario in the simulator and returns the outcome. One instance can run the scenario any number of times; each
@@ -102,9 +104,26 @@ public final class ScenarioRun {
                     : List.of();
         }
 
+        /**
+         * Returns the lines of the scenario that did nothing, each with the reason: the {@link #missedFaults} and the
+         * {@link #unchecked} expectations. The recording of a release up to 0.8 has only the latter.
+         */
+        public Map<String, String> idleLines() {
+            Map<String, String> lines = new LinkedHashMap<>();
+            if (!LibrarySettings.hasLegacyVerdicts(scenario.cluster())) {
+                missedFaults.forEach(missed -> lines.put(missed.fault().text(), missed.why()));
+            }
+            unchecked().forEach(text -> lines.put(text, String.join("; ", listReasons(text))));
+            return lines;
+        }
+
         /** Returns the lines that explain an unmet {@code eventually}; none for any other result. */
         public List<String> explain(Expectations.Result result) {
-            return report.get(REASONS) instanceof Map<?, ?> all && all.get(result.text()) instanceof List<?> lines
+            return listReasons(result.text());
+        }
+
+        private List<String> listReasons(String text) {
+            return report.get(REASONS) instanceof Map<?, ?> all && all.get(text) instanceof List<?> lines
                     ? lines.stream().map(String::valueOf).toList()
                     : List.of();
         }
@@ -146,7 +165,22 @@ public final class ScenarioRun {
 
     /** Returns the expectations that a replay or an interactive run of the scenario does not check. */
     public List<String> listUnchecked() {
-        return new InstalledChecks(scenario, open(), new LeaderView()).listUnchecked();
+        return List.copyOf(new InstalledChecks(scenario, open(), new LeaderView())
+                .explainUnchecked()
+                .keySet());
+    }
+
+    /** Returns the lines of the scenario that can be among the {@link Outcome#idleLines}. */
+    public List<String> listLines() {
+        List<String> lines = new ArrayList<>(List.of(
+                InstalledChecks.EXPECT,
+                InstalledChecks.WORKLOAD + scenario.workload().app()));
+        scenario.faults().forEach(fault -> lines.add(fault.text()));
+        lines.addAll(scenario.expect()
+                .at(scenario.cluster().safety())
+                .propositionsByText()
+                .keySet());
+        return lines;
     }
 
     /** Runs with the scenario's seed, up to the first violation. */
@@ -238,12 +272,13 @@ public final class ScenarioRun {
             report.putAll(run.failOver.buildReport());
             report.putAll(run.majorityLeader.buildReport(simulation));
         }
-        List<String> unchecked = run.listUnchecked();
+        Map<String, String> unchecked = run.explainUnchecked();
         if (!unchecked.isEmpty()) {
-            report.put(UNCHECKED, unchecked);
+            report.put(UNCHECKED, List.copyOf(unchecked.keySet()));
         }
         List<Expectations.Result> results = run.listResults();
         Map<String, List<String>> reasons = run.expectations.explain(results, simulation);
+        unchecked.forEach((text, why) -> reasons.putIfAbsent(text, List.of(why)));
         if (!reasons.isEmpty()) {
             report.put(REASONS, reasons);
         }
@@ -358,8 +393,12 @@ public final class ScenarioRun {
                 view.reportFrom(scenario.warmUpNanos());
                 simulation.at(scenario.warmUpNanos(), Simulation::restartTraffic);
             }
-            scheduledFaults = new FaultScheduler(simulation, systemRun, propositions, assumptions);
-            expectations = new Expectations(scenario, propositions, view, scheduledFaults::lastFaultEndNanos);
+            scheduledFaults = new FaultScheduler(scenario, simulation, systemRun, propositions, assumptions);
+            expectations = new Expectations(scenario, propositions, view, scheduledFaults::deadlinesBeginNanos);
+            if (!LibrarySettings.hasLegacyVerdicts(scenario.cluster())
+                    && !scenario.expect().equals(Expect.NOTHING)) {
+                systemRun.addKnownEvents(propositions.evidence());
+            }
             register = scenario.workload().app().equals(REGISTER)
                     ? new RegisterWorkload(simulation, view, propositions, scenario)
                     : null;
@@ -377,9 +416,7 @@ public final class ScenarioRun {
                         LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_CHECKS)));
             }
             scheduledFaults.schedule(scenario.faults());
-            if (scheduledFaults.hasConditionalFaults()) {
-                simulation.watch(scheduledFaults);
-            }
+            simulation.watch(scheduledFaults);
             expectations.scheduleTimedChecks(simulation);
             simulation.watch(expectations);
             systemRun.workload(simulation);
@@ -400,16 +437,16 @@ public final class ScenarioRun {
             };
         }
 
-        List<String> listUnchecked() {
-            List<String> untested =
-                    simulation.violations().isEmpty() ? expectations.listUntested(simulation) : List.of();
-            return Stream.concat(checks.listUnchecked().stream(), untested.stream())
-                    .distinct()
-                    .toList();
+        Map<String, String> explainUnchecked() {
+            Map<String, String> reasons = checks.explainUnchecked();
+            if (simulation.violations().isEmpty()) {
+                expectations.explainUntested(simulation).forEach(reasons::putIfAbsent);
+            }
+            return reasons;
         }
 
         List<Expectations.Result> listResults() {
-            List<String> unchecked = listUnchecked();
+            Set<String> unchecked = explainUnchecked().keySet();
             return expectations.results(simulation).stream()
                     .filter(result -> !result.held() || !unchecked.contains(result.text()))
                     .toList();

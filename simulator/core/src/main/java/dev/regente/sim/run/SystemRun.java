@@ -5,6 +5,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
+import dev.regente.sim.property.Evidence;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.ScenarioException;
@@ -96,6 +97,14 @@ public interface SystemRun {
      */
     default boolean namesSuspects() {
         return true;
+    }
+
+    /** Adds the events that the system is known to be able to produce, so that their absence counts as tested. */
+    default void addKnownEvents(Evidence evidence) {}
+
+    /** Returns whether the scenario's {@code workload.app} names clients that this system does not have. */
+    default boolean ignoresWorkload() {
+        return false;
     }
 
     /** Returns whether the member list can change while the cluster runs. */

@@ -85,17 +85,21 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
             return all;
         }
 
+        /** Returns the propositions of each goal, by the goal's text. */
+        public Map<String, List<Proposition>> propositionsByText() {
+            Map<String, List<Proposition>> all = new LinkedHashMap<>();
+            always.forEach(what -> all.put("always " + what, List.of(what)));
+            sometimes.forEach(what -> all.put("sometimes " + what, List.of(what)));
+            eventually.forEach(goal -> all.put(goal.toString(), List.of(goal.what())));
+            holdsAt.forEach(goal -> all.put(goal.toString(), List.of(goal.what())));
+            leadsTo.forEach(goal -> all.put(goal.toString(), List.of(goal.from(), goal.to())));
+            return all;
+        }
+
         /** Returns the nodes that these goals name. */
         List<NodeId> referencedNodes() {
             List<NodeId> named = new ArrayList<>();
-            always.forEach(each -> named.addAll(each.named()));
-            sometimes.forEach(each -> named.addAll(each.named()));
-            eventually.forEach(each -> named.addAll(each.what().named()));
-            holdsAt.forEach(each -> named.addAll(each.what().named()));
-            leadsTo.forEach(each -> {
-                named.addAll(each.from().named());
-                named.addAll(each.to().named());
-            });
+            propositionsByText().values().forEach(all -> all.forEach(what -> named.addAll(what.named())));
             leaderAt.stream().filter(each -> each.node() != null).forEach(each -> named.add(each.node()));
             return named;
         }
@@ -154,5 +158,10 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
         List<NodeId> named = new ArrayList<>(goals.referencedNodes());
         byLevel.values().forEach(level -> named.addAll(level.referencedNodes()));
         return named;
+    }
+
+    /** Returns whether there are goals, but only for other safety levels than the given one. */
+    public boolean isOnlyForOtherLevels(String safety) {
+        return goals.equals(Goals.NONE) && !byLevel.isEmpty() && !byLevel.containsKey(safety);
     }
 }

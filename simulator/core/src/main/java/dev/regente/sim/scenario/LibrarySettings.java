@@ -31,6 +31,16 @@ public final class LibrarySettings {
         return value.equals("true");
     }
 
+    /** Returns whether faults and checks behave as up to release 0.8, which {@link #LEGACY_CHECKS} implies. */
+    public static boolean hasLegacyVerdicts(Scenario.Cluster cluster) {
+        return isOn(cluster, LEGACY_0_8) || isOn(cluster, LEGACY_CHECKS);
+    }
+
+    /** Returns the time after the last fault within which the library's nodes must agree on a leader. */
+    public static long agreementBoundNanos(Scenario.Cluster cluster) {
+        return 16 * cluster.timeoutNanos() + 2 * Math.max(cluster.leaseNanos(), cluster.restartLeaseNanos());
+    }
+
     /** Returns whether the nodes run one of the library's classic rings. */
     public static boolean usesClassicRing(Scenario.Cluster cluster) {
         return switch (cluster.algorithm()) {

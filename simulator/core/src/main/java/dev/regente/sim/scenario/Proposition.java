@@ -22,7 +22,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
     private static final Pattern FORM = Pattern.compile("(not\\s+)?([a-z][a-z-]*)\\s*(?:\\(([^()]*)\\))?");
 
     /** The types of arguments. */
-    private enum Kind {
+    enum Kind {
         NODE,
         COUNT,
         TYPE,
@@ -34,59 +34,31 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
      * The arguments that a proposition takes: {@code kinds} lists their types, and the first {@code needed} of them are
      * required.
      */
-    private record Signature(int needed, List<Kind> kinds) {
+    record Signature(int needed, List<Kind> kinds) {
+        static final Signature NONE = new Signature(0);
+        static final Signature OPTIONAL_NODE = new Signature(0, Kind.NODE);
+        static final Signature NODE = new Signature(1, Kind.NODE);
+        static final Signature TWO_NODES = new Signature(2, Kind.NODE, Kind.NODE);
+        static final Signature FOUR_NODES = new Signature(4, Kind.NODE, Kind.NODE, Kind.NODE, Kind.NODE);
+        static final Signature COUNT = new Signature(1, Kind.COUNT);
+        static final Signature NODE_AND_COUNT = new Signature(2, Kind.NODE, Kind.COUNT);
+        static final Signature TYPE_AND_COUNT = new Signature(2, Kind.TYPE, Kind.COUNT);
+        static final Signature TYPE_AND_LINK = new Signature(1, Kind.TYPE, Kind.LINK);
+        static final Signature KEY = new Signature(1, Kind.KEY);
+
         Signature(int needed, Kind... kinds) {
             this(needed, List.of(kinds));
         }
     }
 
-    private static final Map<String, Signature> SIGNATURES = new TreeMap<>();
+    private static final Map<String, PropertyType> TYPES = new TreeMap<>();
 
     static {
-        // propositions about a state
-        registerSignature(
-                new Signature(0), "no-leader", "two-self-styled-leaders", "conflicting-views", "dead-leader-followed");
-        registerSignature(new Signature(0), "one-view", "lead-without-term", "lead-without-end");
-        registerSignature(new Signature(0, Kind.NODE), "agreed-leader");
-        registerSignature(new Signature(1, Kind.NODE), "leads", "leaderless", "up");
-        registerSignature(new Signature(2, Kind.NODE, Kind.NODE), "follows", "suspects");
-        registerSignature(new Signature(4, Kind.NODE, Kind.NODE, Kind.NODE, Kind.NODE), "disagree");
-        // propositions about what has happened so far
-        registerSignature(new Signature(0), "stale-write-accepted", "stale-write-refused", "no-stale-writes");
-        registerSignature(new Signature(1, Kind.COUNT), "leader-changes");
-        registerSignature(new Signature(2, Kind.NODE, Kind.COUNT), "suspicions");
-        registerSignature(new Signature(2, Kind.TYPE, Kind.COUNT), "messages");
-        // propositions about an event
-        registerSignature(
-                new Signature(0, Kind.NODE), "elected", "revoked", "suspected", "trusted", "crashed", "started");
-        registerSignature(new Signature(1, Kind.TYPE, Kind.LINK), "sent", "received");
-        registerSignature(new Signature(1, Kind.KEY), "explained");
+        List.of(PropertyType.values()).forEach(type -> TYPES.put(type.key(), type));
     }
 
-    private static void registerSignature(Signature signature, String... names) {
-        List.of(names).forEach(name -> SIGNATURES.put(name, signature));
-    }
-
-    /** The propositions that have a checker of their own, which reports their violations. */
-    private static final List<String> CHECKS = List.of(
-            "one-leader-per-term",
-            "tokens-only-grow",
-            "one-leader-at-a-time",
-            "paired-notices",
-            "leader-within-bound",
-            "no-votes-when-cut-off",
-            "terms-bounded",
-            "leader-changes-bounded",
-            "undisturbed-lead",
-            "followed-within-bound",
-            "warned-before-loss",
-            "acks-only-grow",
-            "ended-lead-stays-ended",
-            "one-leader-once-connected",
-            "own-record");
-
-    static {
-        CHECKS.forEach(check -> SIGNATURES.put(check, new Signature(0)));
+    private static Signature findSignature(String name) {
+        return TYPES.containsKey(name) ? TYPES.get(name).signature : null;
     }
 
     /** Makes a defensive copy. */
@@ -96,7 +68,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
 
     /** Returns the names of all known propositions, sorted. */
     public static List<String> names() {
-        return List.copyOf(SIGNATURES.keySet());
+        return List.copyOf(TYPES.keySet());
     }
 
     /** Parses the text form, such as {@code leads(5)}. */
@@ -107,7 +79,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
                     "\"" + text + "\" is not a valid property; write it like agreed-leader, leads(5) or not leads(5)");
         }
         String name = matcher.group(2);
-        Signature signature = SIGNATURES.get(name);
+        Signature signature = findSignature(name);
         if (signature == null) {
             throw new IllegalArgumentException(
                     "unknown property \"" + name + "\"" + SpellingSuggestions.formatSuggestion(name, names())
@@ -132,7 +104,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
      */
     static String mapNodeArguments(String text, UnaryOperator<String> change) {
         Matcher matcher = FORM.matcher(text);
-        Signature signature = matcher.matches() ? SIGNATURES.get(matcher.group(2)) : null;
+        Signature signature = matcher.matches() ? findSignature(matcher.group(2)) : null;
         if (signature == null || matcher.group(3) == null) {
             return text;
         }
@@ -178,7 +150,33 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
      * one-leader-per-term} does. Always false for a negated proposition.
      */
     public boolean isCheck() {
-        return !negated && CHECKS.contains(name);
+        return !negated && isOfKind(PropertyType.Kind.CHECK);
+    }
+
+    /** Returns the row of this proposition in the table; null if its name is not one of {@link #names}. */
+    public PropertyType type() {
+        return TYPES.get(name);
+    }
+
+    private boolean isOfKind(PropertyType.Kind kind) {
+        PropertyType type = type();
+        return type != null && type.kind == kind;
+    }
+
+    /** Returns whether this proposition is about a single event, like {@code elected} and {@code not elected}. */
+    public boolean isMoment() {
+        return isOfKind(PropertyType.Kind.MOMENT);
+    }
+
+    /** Returns whether this proposition says that the cluster works, like {@code agreed-leader} and {@code not no-leader}. */
+    public boolean saysClusterWorks() {
+        return type() != null
+                && type().meaning == (negated ? PropertyType.Meaning.UNHEALTHY : PropertyType.Meaning.HEALTHY);
+    }
+
+    /** Returns what a run must contain to test this proposition. A negated check needs nothing but its violation. */
+    public List<Subject> subjects() {
+        return type() == null || (negated && isOfKind(PropertyType.Kind.CHECK)) ? List.of() : type().subjects;
     }
 
     /** Returns the argument at index {@code i} as a node id, or null if that optional argument was left out. */
@@ -201,7 +199,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
 
     /** Returns the ids of the nodes that the arguments mention, including the ends of links. */
     public List<NodeId> named() {
-        Signature signature = SIGNATURES.get(name);
+        Signature signature = findSignature(name);
         List<NodeId> named = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i++) {
             if (signature.kinds().get(i) == Kind.NODE) {

@@ -15,6 +15,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -187,10 +188,11 @@ public final class RunTraceWriter implements Checker {
                                         .withWholeText("text", each.text())
                                         .with("held", each.held()))
                                 .toList());
-        if (!outcome.unchecked().isEmpty()) {
+        Collection<String> idle = outcome.held() ? outcome.idleLines().keySet() : outcome.unchecked();
+        if (!idle.isEmpty()) {
             summary.with(
                     "unchecked",
-                    outcome.unchecked().stream()
+                    idle.stream()
                             .map(text -> new JsonLine().withWholeText("text", text))
                             .toList());
         }

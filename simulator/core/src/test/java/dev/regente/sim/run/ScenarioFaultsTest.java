@@ -111,7 +111,8 @@ class ScenarioFaultsTest {
     void faultOfTheLeaderHitsWhoLeadsThenOrIsReported(String fault) {
         ScenarioRun.Outcome hit = runAll(ELECTED_BEFORE + "  - { at: 8s, " + fault + " }\n");
         assertThat(hit.expectations()).allMatch(Expectations.Result::held);
-        assertThat(hit.missedFaults()).isEmpty();
+        // The classic level writes nothing to a disk.
+        assertThat(hit.missedFaults()).hasSize(fault.contains("-disk") || fault.startsWith("restore") ? 1 : 0);
         String kinds = ".* 8\\.0000\\d* n%s .*(crashed|paused|node|disk) .*";
         assertThat(trace).anyMatch(line -> line.matches(kinds.formatted(3)));
         assertThat(trace).noneMatch(line -> line.matches(kinds.formatted("[12]")));
@@ -136,7 +137,7 @@ class ScenarioFaultsTest {
                 "restart: all | ",
                 "wipe: 2 | none of its target nodes was down at 3s",
                 "wipe: 1 | ",
-                "slow-disk: 1, by: 1ms | "
+                "slow-disk: 1, by: 1ms | its nodes wrote nothing to their disks while it lasted"
             })
     void faultThatHitsNobodyIsReported(String fault, String why) {
         ScenarioRun.Outcome run = run("faults:\n  - { at: 2s, crash: 1 }\n  - { at: 3s, " + fault + " }\n");

@@ -20,6 +20,8 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemRun.Purpose;
 import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.stats.RunReport;
@@ -151,7 +153,9 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         List<Checker> all = new ArrayList<>(watchers);
         all.add(new FollowedLeaderCheck(lab.follows(), scenario.cluster()));
         all.addAll(List.of(system.successorCheck, system.clients));
-        ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run(Choices.seeded(seed), all, MAX_EVENTS);
+        // Faults and deadlines keep the meaning for which the tests were written, or grades could change.
+        Scenario graded = scenario.with(scenario.cluster().withSetting(LibrarySettings.LEGACY_0_8, "true"));
+        ScenarioRun.Outcome outcome = new ScenarioRun(system, graded).run(Choices.seeded(seed), all, MAX_EVENTS);
         kernels.endRun();
         String reason = findFailure(test, outcome, system.world, system.view);
         return new Run(outcome, reason == null ? system.clients.findMissingSale() : reason);
@@ -272,7 +276,7 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
                 lab.title().en(),
                 // The property "one-leader-per-term" is checked only for kernels that use terms; other kernels always
                 // report term 0.
-                Map.of("one-leader-per-term", Set.of()),
+                Map.of(PropertyType.ONE_LEADER_PER_TERM.key(), Set.of()),
                 false,
                 true,
                 setting -> kernels.createKernel(

@@ -68,6 +68,10 @@ final class ReplicatedLogExplorer {
         try {
             model = new KernelModel(
                     new StudentCluster(), bounds.with(Bound.TIMERS, timers < 0 ? timers : timers + 1), Network.FIFO, 1);
+            if (model.violationAtStart() != null) {
+                return "the search was aborted: a property is already violated at the start: "
+                        + model.violationAtStart();
+            }
             SearchLimits limits =
                     new SearchLimits(Integer.MAX_VALUE, search.states(), Long.MAX_VALUE, Long.MAX_VALUE, 1);
             SearchResult<SystemState> result =
@@ -81,7 +85,7 @@ final class ReplicatedLogExplorer {
                 throw new OutOfMemoryError("The state search of a lab test ran out of memory");
             }
         } catch (StudentException | IllegalArgumentException e) {
-            // The student's kernel threw in its constructor, in save() or restore(), or during startup.
+            // The student's kernel threw in its constructor, or in save() or restore().
             return "the search was aborted: " + e.getMessage();
         }
         return recorded ? null : "no node records a sale in any state of the search";

@@ -116,6 +116,9 @@ final class ExploreCommand extends SimSubcommand {
             description = "Exit with status 2 if no violation was found but the search did not visit all states.")
     private boolean requireComplete;
 
+    @Option(names = "--strict", description = "Exit with status 1 also if anything is listed as NOT CHECKED.")
+    private boolean strict;
+
     @Option(
             names = "--html",
             paramLabel = "FILE",
@@ -231,7 +234,9 @@ final class ExploreCommand extends SimSubcommand {
         if (json != null) {
             writeJson(json, createJsonReport(target, result, order, found));
         }
-        return !found.isEmpty() ? VIOLATED : requireComplete && !result.isComplete() ? INVALID_INPUT : SUCCESS;
+        boolean fails = !found.isEmpty()
+                || (strict && !target.coverageAfterSearch().unchecked().isEmpty());
+        return fails ? VIOLATED : requireComplete && !result.isComplete() ? INVALID_INPUT : SUCCESS;
     }
 
     private <S> SearchResult<S> search(Model<S> model, ExplorationStrategy order, SearchLimits limits) {

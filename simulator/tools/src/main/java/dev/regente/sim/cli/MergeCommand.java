@@ -45,7 +45,12 @@ final class MergeCommand extends SimSubcommand {
         MergedSweep merge = MergedSweep.of(shards);
         printWarnings(findWarnings(merge));
         writeResults(merge, target, out());
+        printIdleLines(merge.findIdleLines(), out());
         return SUCCESS;
+    }
+
+    static void printIdleLines(Map<String, String> reasons, PrintWriter out) {
+        reasons.forEach((line, why) -> out.println("NOT CHECKED in any run: " + line + "; " + why));
     }
 
     static List<String> findWarnings(MergedSweep merge) {

@@ -1,16 +1,13 @@
 package dev.regente.sim.cli;
 
 import dev.regente.sim.core.Trace;
-import dev.regente.sim.core.Traffic;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.property.Expectations;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Expect;
-import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
-import dev.regente.sim.scenario.SpellingSuggestions;
 import dev.regente.sim.scenario.Units;
 import dev.regente.sim.text.SentenceTranslator;
 import dev.regente.sim.textbook.RoundCaptions;
@@ -75,7 +72,6 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
     void printVerdict(ScenarioRun.Outcome outcome, Optional<String> problem) {
         NodeLabels labels = NodeLabels.of(outcome.scenario());
         Consumer<String> print = line -> out.println(translate(labels.relabelText(line)));
-        outcome.scenario().faults().forEach(fault -> warnIfMessageTypeNeverSent(fault, outcome.traffic(), labels));
         describeIneffectiveParts(outcome.scenario()).forEach(print);
         outcome.missedFaults().stream()
                 // Faults scheduled after the end of the run were already reported above.
@@ -88,9 +84,14 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
             print.accept(formatResult(each));
             outcome.explain(each).forEach(line -> out.println("  " + translate(labels.relabelText(line))));
         }
-        printUnchecked(outcome.scenario(), outcome.unchecked(), print);
+        printUnchecked(
+                outcome.scenario(),
+                outcome.unchecked().stream()
+                        .map(text -> text + "; " + outcome.idleLines().get(text))
+                        .toList(),
+                print);
         if (outcome.held()) {
-            out.println(translate(outcome.unchecked().isEmpty() ? "all held" : "what was checked held")
+            out.println(translate(outcome.idleLines().isEmpty() ? "all held" : "what was checked held")
                     + problem.map(text -> (portuguese ? ", mas " : ", but ") + text)
                             .orElse(""));
         }
@@ -136,21 +137,6 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
 
     static String formatResult(Expectations.Result result) {
         return (result.held() ? "as expected: " : "NOT AS EXPECTED: ") + result.text();
-    }
-
-    /**
-     * Warns if a fault applies to a message type that was never sent, which usually means that the type is misspelled.
-     */
-    private void warnIfMessageTypeNeverSent(Fault fault, Traffic traffic, NodeLabels labels) {
-        if (fault instanceof Fault.Match match && match.messages().type() != null) {
-            String type = match.messages().type();
-            List<String> sent = List.copyOf(traffic.byType().keySet());
-            if (sent.stream().noneMatch(type::equalsIgnoreCase)) {
-                out.println(translate(
-                        "match " + labels.relabelNumbers(match.messages().toString()) + " matched no message: no "
-                                + type + " was sent" + SpellingSuggestions.formatSuggestion(type, sent)));
-            }
-        }
     }
 
     /**

@@ -65,6 +65,11 @@ final class RunScenarioCommand extends SimSubcommand {
             description = "Save the run here for sim replay, whether it passes or fails.")
     private Path record;
 
+    @Option(
+            names = "--strict",
+            description = "Exit with status 1 also if a fault hit nothing or an expectation was not tested.")
+    private boolean strict;
+
     /** Runs a scenario as {@code sim run NAME} does. */
     static int runWithDefaults(String name, PrintWriter out, PrintWriter err) {
         RunScenarioCommand command = new RunScenarioCommand();
@@ -131,7 +136,7 @@ final class RunScenarioCommand extends SimSubcommand {
             err().println(printer.translate("shrink it: " + formatShellCommand(scenario, "shrink", kept)));
             err().flush();
         }
-        return outcome.held() ? SUCCESS : VIOLATED;
+        return outcome.held() && (!strict || outcome.idleLines().isEmpty()) ? SUCCESS : VIOLATED;
     }
 
     private void warnIfKernelSeesOtherIds(Scenario scenario) {

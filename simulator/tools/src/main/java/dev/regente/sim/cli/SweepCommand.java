@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -70,6 +71,9 @@ final class SweepCommand extends SimSubcommand {
             description =
                     "Reuse earlier results also for a kernel whose changes cannot be detected, such as a command.")
     private boolean resume;
+
+    @Option(names = "--strict", description = "Exit with status 1 also if a fault or an expectation acted in no run.")
+    private boolean strict;
 
     @Option(names = "--quiet", description = "Show no progress.")
     private boolean quiet;
@@ -159,10 +163,12 @@ final class SweepCommand extends SimSubcommand {
             text.println("shard " + part + " is in " + file + "; when all shards are done, run: "
                     + ShellCommandFormatter.formatRegenteCommand("", "sim", "merge", out.toString()));
         }
+        Map<String, String> idle = plan.findIdleLines(file);
+        MergeCommand.printIdleLines(idle, text);
         if (failed > 0) {
             text.println("failing runs are saved for sim replay in " + out.resolve("failures"));
         }
-        return failed == 0 ? SUCCESS : VIOLATED;
+        return failed == 0 && (!strict || idle.isEmpty()) ? SUCCESS : VIOLATED;
     }
 
     /**

@@ -2,13 +2,16 @@ package dev.regente.sim.jvm;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.KernelLoader;
+import dev.regente.sim.algorithm.paper.CountedMessage;
 import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.process.KernelProgramRegistry;
 import dev.regente.sim.scenario.ScenarioException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds user-written {@linkplain Kernel kernels} by name. A kernel is either a Java class on the class path, or an
@@ -57,6 +60,18 @@ public final class ClassPathKernels implements KernelLoader {
     @Override
     public Function<Setting, Kernel<?>> findProgram(String name) {
         return KernelProgramRegistry.findAndStart(name)::createKernel;
+    }
+
+    @Override
+    public List<String> listMessageTypes(String name) {
+        try {
+            return Stream.of(Class.forName(name, false, findClassLoader()).getNestMembers())
+                    .filter(type -> type.isRecord() && !CountedMessage.class.isAssignableFrom(type))
+                    .map(Class::getSimpleName)
+                    .toList();
+        } catch (ClassNotFoundException e) {
+            return List.of(); // the system has got its kernels elsewhere
+        }
     }
 
     private static ClassLoader findClassLoader() {

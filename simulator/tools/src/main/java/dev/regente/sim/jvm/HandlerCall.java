@@ -20,7 +20,7 @@ public final class HandlerCall implements HandlerObserver {
 
     private static final ThreadLocal<HandlerCall> OWN = ThreadLocal.withInitial(HandlerCall::new);
 
-    private final Thread thread = Thread.currentThread();
+    private volatile Thread thread = Thread.currentThread();
     private final AtomicReference<Supplier<String>> event = new AtomicReference<>();
     private long number;
     private String run = "";
@@ -83,5 +83,10 @@ public final class HandlerCall implements HandlerObserver {
     /** Returns the thread that handles the events. */
     public Thread thread() {
         return thread;
+    }
+
+    /** Names the thread that handles the event now, while the simulation's own thread waits for it. */
+    public void continueOn(Thread other) {
+        thread = other;
     }
 }

@@ -34,7 +34,7 @@ public final class HandlerWatchdog {
         this.maxSeconds = maxSeconds;
     }
 
-    /** Thrown if a kernel does not finish handling an event within the time limit. */
+    /** Thrown if a kernel does not finish handling an event within the time limit. It has the stack of that kernel. */
     public static final class HandlerTimeoutException extends RuntimeException {
         HandlerTimeoutException(String message) {
             super(message);
@@ -104,8 +104,10 @@ public final class HandlerWatchdog {
             StackTraceElement[] trace = call.thread().getStackTrace();
             String line = KernelStackFrames.findUserFrame(trace)
                     .orElseGet(() -> trace.length == 0 ? "" : KernelStackFrames.formatFrame(trace[0]));
-            throw new HandlerTimeoutException("a kernel did not return within " + maxSeconds
+            HandlerTimeoutException timeout = new HandlerTimeoutException("a kernel did not return within " + maxSeconds
                     + " s, and there is no result: " + event.get() + call.runDescription() + "; it is at " + line);
+            timeout.setStackTrace(trace);
+            throw timeout;
         }
     }
 }

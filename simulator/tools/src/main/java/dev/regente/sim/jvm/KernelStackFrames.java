@@ -7,8 +7,10 @@ import java.util.Optional;
 
 /** Finds the source line of a user-written {@linkplain Kernel kernel} in a stack trace, for error messages. */
 public final class KernelStackFrames {
-    private static final List<String> ENGINES = List.of("dev.regente.sim.core.", "dev.regente.sim.explore.");
-    private static final List<String> NON_USER_PACKAGES = List.of("java.", "javax.", "jdk.", "sun.", "dev.regente.");
+    private static final List<String> ENGINES =
+            List.of("dev.regente.sim.core.", "dev.regente.sim.explore.", "dev.regente.kit.TaskThreads");
+    private static final List<String> NON_USER_PACKAGES =
+            List.of("java.", "javax.", "jdk.", "sun.", "org.assertj.", "org.junit.", "org.hamcrest.", "dev.regente.");
 
     private KernelStackFrames() {}
 

@@ -6,6 +6,7 @@ import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun.Purpose;
 import dev.regente.sim.scenario.NodeLabels;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class RunReport {
      * The keys whose values are numbers, but identify something instead of measuring it. {@link #extractMetrics} skips
      * them.
      */
-    private static final List<String> NO_METRICS = List.of("i", "seed", "point", "finalLeader");
+    private static final List<String> NO_METRICS = List.of("i", "seed", "point", "finalLeader", "idleLines");
 
     private RunReport() {}
 
@@ -75,6 +76,11 @@ public final class RunReport {
                 outcome.missedFaults().stream()
                         .map(each -> createMap("fault", each.fault().text(), "why", each.why()))
                         .toList());
+        List<Object> idle = new ArrayList<>();
+        outcome.idleLines().forEach((line, why) -> idle.add(createMap("line", line, "why", why)));
+        if (!idle.isEmpty()) {
+            report.put("idleLines", idle);
+        }
         report.put("fingerprint", outcome.fingerprint().toString());
         String version = RunFile.currentProgramVersion();
         if (version != null) {

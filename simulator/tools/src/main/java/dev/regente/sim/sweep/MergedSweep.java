@@ -157,6 +157,11 @@ public final class MergedSweep {
         return environments.stream().anyMatch(each -> each.contains("-dirty,"));
     }
 
+    /** Returns the lines of the scenario that were idle in every run, each with a reason. */
+    public Map<String, String> findIdleLines() throws IOException {
+        return IdleLineFinder.find(files, run -> line -> true);
+    }
+
     /** Receives each row, in the order of the runs. */
     private interface RowConsumer {
         void accept(String json) throws IOException;
@@ -200,7 +205,7 @@ public final class MergedSweep {
 
     /**
      * Returns one line for each combination of parameter values, with the number of runs and how many of them failed,
-     * missed a planned fault, elected no leader or left an expectation untested.
+     * missed a planned fault, elected no leader, left an expectation untested or passed with a finding.
      */
     public List<String> summarize() throws IOException {
         Map<String, int[]> points = new LinkedHashMap<>();
@@ -211,7 +216,7 @@ public final class MergedSweep {
                     .properties()
                     .forEach(each ->
                             values.add(each.getKey() + "=" + each.getValue().asText()));
-            int[] counts = points.computeIfAbsent(String.join(" ", values), point -> new int[5]);
+            int[] counts = points.computeIfAbsent(String.join(" ", values), point -> new int[6]);
             counts[0]++;
             counts[1] += row.get("held").asBoolean() ? 0 : 1;
             counts[2] += row.path("missedFaults").asInt() > 0 ? 1 : 0;
@@ -219,13 +224,15 @@ public final class MergedSweep {
                     row.path("leaders").asInt() > 0 || row.path("finalLeader").isNumber();
             counts[3] += led || !row.path("system").asText().equals("election") ? 0 : 1;
             counts[4] += row.path("unchecked").asInt() > 0 ? 1 : 0;
+            counts[5] += row.path("findings").asInt() > 0 && row.get("held").asBoolean() ? 1 : 0;
         });
         List<String> lines = new ArrayList<>();
         points.forEach((point, counts) -> lines.add((point.isEmpty() ? "all" : point) + ": " + counts[0] + " runs, "
                 + counts[1] + " failed"
                 + (counts[2] == 0 ? "" : ", " + counts[2] + " in which a planned fault did not happen (missedFaults)")
                 + (counts[3] == 0 ? "" : ", " + counts[3] + " with no election won and no agreed leader at the end")
-                + (counts[4] == 0 ? "" : ", " + counts[4] + " with an expectation NOT CHECKED (unchecked)")));
+                + (counts[4] == 0 ? "" : ", " + counts[4] + " with an expectation NOT CHECKED (unchecked)")
+                + (counts[5] == 0 ? "" : ", " + counts[5] + " passed with a finding (firstFinding)")));
         if (lines.size() <= NAMED_POINTS) {
             return lines;
         }

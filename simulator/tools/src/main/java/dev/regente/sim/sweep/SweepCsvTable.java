@@ -94,7 +94,7 @@ final class SweepCsvTable {
             String name = prefix + field.getKey();
             if (value.isObject()) {
                 collectCells(name + ".", value, cells);
-            } else {
+            } else if (!value.isArray()) {
                 String text = value.isBigDecimal() ? value.decimalValue().toPlainString() : value.asText();
                 cells.put(name, value.isNull() ? "" : prefix.equals(POINT) ? SweepSummary.stripQuotes(text) : text);
             }

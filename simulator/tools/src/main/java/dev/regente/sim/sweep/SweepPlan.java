@@ -6,6 +6,7 @@ import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.process.KernelProgramRegistry;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioFormat;
@@ -13,7 +14,9 @@ import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.scenario.Sha256;
 import dev.regente.sim.scenario.Sweep;
 import dev.regente.sim.yaml.ScenarioYaml;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -272,5 +275,17 @@ public final class SweepPlan {
         List<ScenarioSetting> all = new ArrayList<>(settings);
         selectAxisValues(point, Sweep.Axis::values).forEach((key, value) -> all.add(new ScenarioSetting(key, value)));
         return all;
+    }
+
+    /** Returns the lines of the scenario that acted in no run of a shard's file, each with a reason. */
+    public Map<String, String> findIdleLines(Path shard) throws IOException {
+        return IdleLineFinder.find(List.of(shard), run -> {
+            Scenario scenario = createScenario(pointOfRun(run));
+            List<String> lines = new ScenarioRun(scenario)
+                    .listLines().stream()
+                            .map(NodeLabels.of(scenario)::relabelText)
+                            .toList();
+            return lines::contains;
+        });
     }
 }

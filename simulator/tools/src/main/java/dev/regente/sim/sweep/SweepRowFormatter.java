@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Formats the result of one run of a {@linkplain dev.regente.sim.sweep sweep} as a line of JSON. The line holds the
- * run's parameter values and its {@link RunReport}, in which each list is replaced by its length.
+ * run's parameter values and its {@link RunReport}, in which each list but {@code idleLines} is replaced by its length.
  */
 final class SweepRowFormatter {
     // Format doubles with Jackson's own code. The JDK's formatting differs between Java versions, and the output must
@@ -34,7 +34,7 @@ final class SweepRowFormatter {
         row.put("held", outcome.held());
         RunReport.of(outcome).forEach((key, value) -> {
             if (!key.equals("name")) {
-                row.put(key, value instanceof Collection<?> list ? list.size() : value);
+                row.put(key, value instanceof Collection<?> list && !key.equals("idleLines") ? list.size() : value);
             }
         });
         row.put(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.trace.CausalClocks;
 import dev.regente.sim.trace.RunTraceWriter;
 import dev.regente.sim.view.TracedConnections.End;
@@ -410,7 +411,7 @@ public final class TraceMerger {
                 if (other != null && other != node) {
                     merged.rest()
                             .add(JSON.createObjectNode()
-                                    .put("violation", "one-leader-per-term")
+                                    .put("violation", PropertyType.ONE_LEADER_PER_TERM.key())
                                     .put("event", event.path("event").asLong())
                                     .put("at", event.path("at").asLong())
                                     .put("node", node)

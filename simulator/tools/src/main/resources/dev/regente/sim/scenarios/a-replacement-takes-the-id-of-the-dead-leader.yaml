@@ -10,7 +10,6 @@ faults:
   - { when: elected(4), after: 1ms, restart: 5 }
   - { match: COORDINATOR 4->1, do: hold }
   - { match: COORDINATOR 5->2, do: hold }
-  - { when: elected(4), clog: 4->1, for: 800ms }
   - { when: elected(5), times: 2, clog: 5->2, for: 800ms }
   - { at: 8s, release: COORDINATOR 4->1 }
   - { at: 8s, release: COORDINATOR 5->2 }

@@ -10,8 +10,7 @@ storage: { sync: { uniform: [500us, 20ms] }, lose-unsynced: true }
 faults:
   - { at: 10s, cut: 5->3, for: 8s }
   - { at: 15s, pause: leader, for: 2s }
-  - { at: 20s, slow-disk: random, by: 800ms, for: 10s }
+  - { at: 20s, slow-disk: random, by: 800ms, for: 15s }
   - { at: 30s, crash: all, silent: true, for: 2s }
   - { at: 40s, partition: [[1], [3, 4, 5]], heal: 45s }
-  - { at: 50s, heal: all }
   - { at: 50s, restart: all }

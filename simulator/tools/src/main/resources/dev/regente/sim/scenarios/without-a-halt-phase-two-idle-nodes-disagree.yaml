@@ -7,7 +7,6 @@ network: { latency: 1ms }
 faults:
   - { at: 3s, crash: 5, silent: true }
   - { match: COORDINATOR 4->2, do: hold }
-  - { when: elected(4), clog: 4->2, for: 800ms }
   - { match: COORDINATOR 5->3, do: hold }
   - { when: elected(5), times: 2, clog: 5->3, for: 800ms }
   - { when: elected(4), after: 20ms, restart: 5 }

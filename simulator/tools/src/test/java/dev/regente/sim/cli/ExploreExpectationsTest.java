@@ -55,7 +55,7 @@ class ExploreExpectationsTest extends CommandTest {
             always: [not leader-changes(1)]         | 1
             always: [not leader-changes(2)]         | 0
             always: [not sent(any 1->2)]            | 1
-            always: [not sent(ANSWER)]              | 0
+            always: [not sent(ELECTED 1->3)]        | 0
             eventually: { agreed-leader(3): 500ms } | 0
             eventually: { agreed-leader(2): 500ms } | 1
             """)

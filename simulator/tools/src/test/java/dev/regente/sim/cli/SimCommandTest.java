@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.algorithm.paper.AlgorithmKernel;
+import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.replay.ShellCommandFormatter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -139,9 +143,8 @@ class SimCommandTest extends CommandTest {
             """);
         assertThat(sim("run", file.toString())).isZero();
         assertThat(out.toString())
-                .contains(
-                        "match COORDINATR 3->2 matched no message: no COORDINATR was sent; did you mean \"COORDINATOR\"?")
-                .doesNotContain("match COORDINATOR 3->1");
+                .contains("match: COORDINATR 3->2, do: drop }; no COORDINATR was sent; did you mean \"COORDINATOR\"?")
+                .doesNotContain("COORDINATOR 3->1");
     }
 
     @Test
@@ -293,5 +296,53 @@ class SimCommandTest extends CommandTest {
         assertThat(sim("sweep", file.toString(), "--seeds", "0..1", "--quiet", "--out", results.toString()))
                 .isZero();
         assertThat(out.toString()).contains("2 runs, 0 failed, 2 with an expectation NOT CHECKED");
+    }
+
+    @Test
+    void sweepListsOnlyTheLinesThatActedInNoRun() throws IOException {
+        String file = Files.writeString(
+                        folder.resolve("idle.yaml"), "until: 1s\nfaults: [{ match: VOTE, do: duplicate }]\n")
+                .toString();
+
+        assertThat(sim("sweep", file, "--strict", "--seeds=1..2", "--out=" + folder, "--vary=safety=classic,leased"))
+                .isZero();
+        assertThat(out.toString()).doesNotContain("NOT CHECKED");
+        assertThat(sim("sweep", file, "--strict", "--seeds=1..2", "--out=" + folder, "--vary=faults.0.match=VOTE,VOTR"))
+                .isOne();
+        assertThat(out.toString()).containsOnlyOnce("NOT CHECKED in any run: ").contains("no VOTR was sent");
+    }
+
+    /** Leads in the same term as every other node. */
+    public static final class LeadsAtOnce extends AlgorithmKernel<LeadsAtOnce.Objection> {
+        public record Objection() {}
+
+        public LeadsAtOnce(Setting setting) {
+            super(setting);
+        }
+
+        @Override
+        protected void begin() {
+            lead(1);
+        }
+
+        @Override
+        public void received(NodeId from, Objection message, Host<Objection> current) {}
+    }
+
+    @Test
+    void violationAtTheStartFailsASearchAndIsAFindingOfASweep() throws IOException {
+        String file = Files.writeString(
+                        folder.resolve("all.yaml"),
+                        "expect: { always: [not sent(Objection)] }\ncluster: { algorithm: \"class:"
+                                + LeadsAtOnce.class.getName() + "\" }")
+                .toString();
+
+        assertThat(sim("explore", file, "--memory=16", "--failures=" + folder, "--html=" + folder.resolve("all.html")))
+                .isOne();
+        assertThat(sim("explore", file, "--strategy=pct", "--failures=" + folder))
+                .isOne();
+        assertThat(sim("sweep", file, "--strict", "--seeds=1..2", "--out=" + folder))
+                .isZero();
+        assertThat(out.toString()).contains("VIOLATED: one-leader", "2 passed with a finding");
     }
 }

@@ -68,6 +68,7 @@ class BundledScenariosTest {
                     assertThat(source(name).readHeaderComment()).isNotBlank();
                     ScenarioRun.Outcome outcome = run(name);
                     assertMeetsExpectations(outcome);
+                    assertThat(outcome.idleLines()).isEmpty();
                     assertThat(outcome.events()).isGreaterThan(10);
                 }));
     }

@@ -19,6 +19,16 @@ record InitialStateFactory(KernelModel model, ExploredCluster cluster, Network n
     /** The initial clock value. It is not zero, in order to expose protocols that treat a time of zero as "never". */
     private static final long FIRST_NANOS = 1_000_000_000_000L;
 
+    /** Ends the startup at the step that has violated a property. */
+    @SuppressWarnings("serial")
+    static final class ViolatedAtStart extends RuntimeException {
+        final Model.Outcome<SystemState> outcome;
+
+        ViolatedAtStart(Model.Outcome<SystemState> outcome) {
+            this.outcome = outcome;
+        }
+    }
+
     private int nodeCount() {
         return cluster.nodes().size();
     }
@@ -98,7 +108,7 @@ record InitialStateFactory(KernelModel model, ExploredCluster cluster, Network n
         SystemState before = remains ? state.withMessages(state.messages.without(action.message())) : state;
         Model.Outcome<SystemState> outcome = model.take(before, action).get(0);
         if (outcome.violation() != null) {
-            throw new IllegalArgumentException("a property is already violated at the start: " + outcome.violation());
+            throw new ViolatedAtStart(outcome);
         }
         return outcome.state();
     }

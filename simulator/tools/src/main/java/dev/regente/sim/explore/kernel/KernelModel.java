@@ -12,7 +12,9 @@ import dev.regente.sim.explore.Network;
 import dev.regente.sim.explore.search.Action;
 import dev.regente.sim.explore.search.BrokenProperty;
 import dev.regente.sim.explore.search.Model;
+import dev.regente.sim.property.Evidence;
 import dev.regente.sim.scenario.Detector;
+import dev.regente.sim.scenario.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,8 @@ public final class KernelModel implements Model<SystemState> {
 
     private final AtomicLong outcomeCount = new AtomicLong();
     private final AtomicLong stepsBeyondBounds = new AtomicLong();
-    private final SystemState start;
+    private final Outcome<SystemState> start;
+    private final Evidence evidence = new Evidence();
     private volatile boolean electedWithTerm;
     private volatile boolean electedWithoutTerm;
     private volatile boolean clockWasRead;
@@ -93,8 +96,31 @@ public final class KernelModel implements Model<SystemState> {
         this.clocks = new ClockJumps(cluster.nodes(), bounds, jumpNanos);
         boolean slowDisk = bounds.get(Bound.SLOW_DISK) != 0;
         this.runner = ThreadLocal.withInitial(() -> new KernelRunner(cluster, slowDisk));
+        this.start = createStart(snapshot);
+    }
+
+    private Outcome<SystemState> createStart(ClusterSnapshot snapshot) {
         InitialStateFactory initial = new InitialStateFactory(this, cluster, network);
-        this.start = snapshot == null ? initial.createStartedState() : initial.createFromSnapshot(snapshot);
+        if (snapshot != null) {
+            // The search does not see the elections before the snapshot.
+            evidence.add(Subject.LEADER, Subject.TERM, Subject.ELECTION, Subject.FOLLOWER, Subject.ANNOUNCEMENT);
+            return new Outcome<>(initial.createFromSnapshot(snapshot), "", null);
+        }
+        try {
+            return new Outcome<>(initial.createStartedState(), "", null);
+        } catch (InitialStateFactory.ViolatedAtStart e) {
+            return e.outcome;
+        }
+    }
+
+    /** Returns the property that the start of the processes has violated, or null. */
+    public BrokenProperty violationAtStart() {
+        return start.violation();
+    }
+
+    /** Returns what the explored steps have contained. Use it only after the search. */
+    public Evidence evidence() {
+        return evidence;
     }
 
     // ------------------------------------------------------------------ shared objects
@@ -132,7 +158,7 @@ public final class KernelModel implements Model<SystemState> {
 
     @Override
     public List<SystemState> initial() {
-        return List.of(start);
+        return List.of(start.state());
     }
 
     @Override
@@ -142,6 +168,9 @@ public final class KernelModel implements Model<SystemState> {
 
     @Override
     public List<BrokenProperty> check(SystemState state) {
+        if (start.violation() != null) {
+            return List.of(start.violation());
+        }
         List<Object> facts = new ArrayList<>(size);
         for (int node = 0; node < size; node++) {
             facts.add(state.nodeAt(node).fact);
@@ -370,6 +399,10 @@ public final class KernelModel implements Model<SystemState> {
         List<InFlightMessage> sent = step.sent().stream()
                 .map(each -> internMessage(node, cluster.nodes().indexOf(each.to()), each.message()))
                 .toList();
+        synchronized (evidence) {
+            step.notices().forEach(evidence::addNotice);
+            sent.forEach(message -> evidence.addMessageType(message.type()));
+        }
         return new CachedNodeState.Outcome(
                 after,
                 sent,

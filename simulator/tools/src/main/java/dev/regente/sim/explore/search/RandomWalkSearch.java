@@ -92,7 +92,7 @@ public final class RandomWalkSearch<S> {
         S start = starts.get(random.nextInt(starts.size()));
         S state = start;
         List<ViolationPath.Step<S>> steps = new ArrayList<>();
-        BrokenProperty violation = null;
+        BrokenProperty violation = model.check(start).stream().findFirst().orElse(null);
         while (violation == null && steps.size() < length && !monitor.isTimeUp()) {
             ViolationPath.Step<S> step = executeRandomAction(state, scheduler, random);
             if (step == null) {

@@ -13,6 +13,7 @@ import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.StateChecks;
 import dev.regente.sim.explore.kernel.Step;
 import dev.regente.sim.explore.search.BrokenProperty;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Proposition;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,14 +73,18 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
     private record Memory(Map<Long, Holder> held, Map<NodeId, Long> open) {}
 
     /** The names of the properties that are checked at every safety level. */
-    static final Set<String> CHECKED_AT_EVERY_LEVEL =
-            Set.of("one-leader-per-term", "tokens-only-grow", "paired-notices", "acks-only-grow");
+    static final Set<String> CHECKED_AT_EVERY_LEVEL = Set.of(
+            PropertyType.ONE_LEADER_PER_TERM.key(),
+            PropertyType.TOKENS_ONLY_GROW.key(),
+            PropertyType.PAIRED_NOTICES.key(),
+            PropertyType.ACKS_ONLY_GROW.key());
 
     /** Returns true if these checks find every violation of the proposition. */
     boolean isChecked(Proposition what) {
         return what.isCheck()
                 && (CHECKED_AT_EVERY_LEVEL.contains(what.name())
-                        || (what.name().equals("one-leader-at-a-time") && exclusivity != Exclusivity.NOT_PROMISED));
+                        || (what.name().equals(PropertyType.ONE_LEADER_AT_A_TIME.key())
+                                && exclusivity != Exclusivity.NOT_PROMISED));
     }
 
     @Override
@@ -111,7 +116,8 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
                     long acked = ((Value.Rec) record).num("ackedTerm");
                     if (ack.term() < acked) {
                         return new BrokenProperty(
-                                "acks-only-grow", step.node() + " acknowledged term " + ack.term() + " after " + acked);
+                                PropertyType.ACKS_ONLY_GROW.key(),
+                                step.node() + " acknowledged term " + ack.term() + " after " + acked);
                     }
                 }
             }
@@ -140,7 +146,8 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
             } else if (notice instanceof ElectionNotice.Revoked revoked
                     && !now.open().remove(node, revoked.token())) {
                 report.accept(new BrokenProperty(
-                        "paired-notices", node + ": revoked " + revoked.token() + ", open are " + now.open()));
+                        PropertyType.PAIRED_NOTICES.key(),
+                        node + ": revoked " + revoked.token() + ", open are " + now.open()));
             }
         }
         return now;
@@ -155,11 +162,12 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
         Long before = now.open().put(node, token);
         if (before != null) {
             broken.accept(new BrokenProperty(
-                    "paired-notices",
+                    PropertyType.PAIRED_NOTICES.key(),
                     node + ": elected with token " + token + " while it still holds token " + before));
         }
         if (exclusivity == Exclusivity.SELF_DECLARED && now.open().size() > 1) {
-            broken.accept(new BrokenProperty("one-leader-at-a-time", now.open().keySet() + " lead"));
+            broken.accept(new BrokenProperty(
+                    PropertyType.ONE_LEADER_AT_A_TIME.key(), now.open().keySet() + " lead"));
         }
         if (token == 0) {
             // Token 0 means that the algorithm has no terms, so there is nothing more to check.
@@ -168,10 +176,12 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
         now.held().forEach((other, theirs) -> {
             if (other == token && !theirs.equals(holder)) {
                 broken.accept(new BrokenProperty(
-                        "one-leader-per-term", "term " + token + " is held by " + holder + " and by " + theirs));
+                        PropertyType.ONE_LEADER_PER_TERM.key(),
+                        "term " + token + " is held by " + holder + " and by " + theirs));
             } else if (other >= token && (theirs.node().equals(node) || exclusivity == Exclusivity.LEASED)) {
                 broken.accept(new BrokenProperty(
-                        "tokens-only-grow", node + ": token " + token + " after " + other + " of " + theirs.node()));
+                        PropertyType.TOKENS_ONLY_GROW.key(),
+                        node + ": token " + token + " after " + other + " of " + theirs.node()));
             }
         });
         now.held().put(token, holder);
@@ -191,6 +201,7 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
         long leading = facts.stream().filter(Boolean.TRUE::equals).count();
         return leading < 2
                 ? List.of()
-                : List.of(new BrokenProperty("one-leader-at-a-time", leading + " nodes lead at one instant"));
+                : List.of(new BrokenProperty(
+                        PropertyType.ONE_LEADER_AT_A_TIME.key(), leading + " nodes lead at one instant"));
     }
 }

@@ -9,6 +9,7 @@ import dev.regente.sim.explore.kernel.StateChecks;
 import dev.regente.sim.explore.kernel.Step;
 import dev.regente.sim.explore.search.BrokenProperty;
 import dev.regente.sim.scenario.Expect;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Proposition;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class ExpectationChecks implements StateChecks {
             "agreed-leader",
             "no-leader",
             "two-self-styled-leaders",
-            "one-leader-at-a-time",
+            PropertyType.ONE_LEADER_AT_A_TIME.key(),
             "conflicting-views",
             "one-view",
             "dead-leader-followed",
@@ -187,11 +188,11 @@ final class ExpectationChecks implements StateChecks {
 
     /** Returns whether the event that a proposition describes happens in {@code step}. */
     private boolean happensInStep(Proposition what, Step step, int elections) {
-        return switch (what.name()) {
-            case "elected" -> publishesNotice(step, ElectionNotice.Elected.class, what.node(0));
-            case "revoked" -> publishesNotice(step, ElectionNotice.Revoked.class, what.node(0));
-            case "leader-changes" -> elections >= what.count(0);
-            case "sent" ->
+        return switch (what.type()) {
+            case ELECTED -> publishesNotice(step, ElectionNotice.Elected.class, what.node(0));
+            case REVOKED -> publishesNotice(step, ElectionNotice.Revoked.class, what.node(0));
+            case LEADER_CHANGES -> elections >= what.count(0);
+            case SENT ->
                 step.sent().stream()
                         .anyMatch(sent -> what.messages().matches(step.node(), sent.to(), types.apply(sent.message())));
             default -> false;
@@ -242,29 +243,29 @@ final class ExpectationChecks implements StateChecks {
                 views.values().stream().map(View::leader).distinct().toList();
         long sides = followed.stream().filter(leader -> leader != 0).count();
         return what.negated()
-                != switch (what.name()) {
-                    case "leads" -> leaders.contains(what.node(0));
-                    case "follows" -> isFollowing(views, what.node(0), what.count(1));
-                    case "disagree" ->
+                != switch (what.type()) {
+                    case LEADS -> leaders.contains(what.node(0));
+                    case FOLLOWS -> isFollowing(views, what.node(0), what.count(1));
+                    case DISAGREE ->
                         isFollowing(views, what.node(0), what.count(1))
                                 && isFollowing(views, what.node(2), what.count(3));
-                    case "leaderless" -> isFollowing(views, what.node(0), 0);
-                    case "up" -> views.containsKey(what.node(0));
-                    case "agreed-leader" ->
+                    case LEADERLESS -> isFollowing(views, what.node(0), 0);
+                    case UP -> views.containsKey(what.node(0));
+                    case AGREED_LEADER ->
                         leaders.stream()
                                 .filter(leader ->
                                         what.node(0) == null || what.node(0).equals(leader))
                                 .anyMatch(leader -> followed.equals(List.of(leader.number())));
-                    case "no-leader" -> leaders.isEmpty();
-                    case "two-self-styled-leaders" -> leaders.size() > 1;
-                    case "one-leader-at-a-time" -> leaders.size() < 2;
-                    case "conflicting-views" -> sides > 1;
-                    case "one-view" -> sides < 2;
-                    case "dead-leader-followed" ->
+                    case NO_LEADER -> leaders.isEmpty();
+                    case TWO_SELF_STYLED_LEADERS -> leaders.size() > 1;
+                    case ONE_LEADER_AT_A_TIME -> leaders.size() < 2;
+                    case CONFLICTING_VIEWS -> sides > 1;
+                    case ONE_VIEW -> sides < 2;
+                    case DEAD_LEADER_FOLLOWED ->
                         followed.stream().anyMatch(leader -> leader != 0 && !views.containsKey(NodeId.of(leader)));
-                    case "lead-without-term" ->
+                    case LEAD_WITHOUT_TERM ->
                         leaders.stream().anyMatch(leader -> views.get(leader).token() == 0);
-                    case "lead-without-end" ->
+                    case LEAD_WITHOUT_END ->
                         leaders.stream().anyMatch(leader -> views.get(leader).untilNanos() == NO_END);
                     default -> throw new IllegalStateException("cannot evaluate " + what + " on a single state");
                 };

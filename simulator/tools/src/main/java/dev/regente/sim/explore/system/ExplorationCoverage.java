@@ -1,16 +1,20 @@
 package dev.regente.sim.explore.system;
 
+import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.explore.Bound;
 import dev.regente.sim.explore.Bounds;
 import dev.regente.sim.explore.Network;
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioFormat;
+import dev.regente.sim.scenario.Subject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -26,8 +30,6 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
 
     /** The coverage of a system that has no scenario. */
     static final ExplorationCoverage NONE = new ExplorationCoverage(Expect.Goals.NONE, List.of(), List.of());
-
-    private static final List<String> ABOUT_TERMS = List.of("one-leader-per-term", "tokens-only-grow");
 
     private static final List<String> UNUSED = List.of(
             "cluster.fixed-resend", "until", "warm-up", "network", "clocks", "storage", "faults", "workload", "sweep");
@@ -55,7 +57,7 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
         Expect.Goals checked = ExpectationChecks.selectCheckable(
                 all,
                 wanted.and(what -> !resized || what.named().isEmpty())
-                        .and(what -> !what.name().equals("acks-only-grow") || hasVoters(scenario)),
+                        .and(what -> !what.name().equals(PropertyType.ACKS_ONLY_GROW.key()) || hasVoters(scenario)),
                 faultFree);
         List<String> unchecked = new ArrayList<>();
         all.always().stream()
@@ -69,6 +71,8 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
                                 : "")));
         if (LibrarySettings.skipsClassicExpectations(scenario)) {
             unchecked.add("expect.classic, which needs cluster.safety: classic");
+        } else if (scenario.expect().isOnlyForOtherLevels(cluster.safety())) {
+            unchecked.add("expect, all of which is for other levels than cluster.safety: " + cluster.safety());
         }
         all.leadsTo().forEach(goal -> unchecked.add("expect.leads-to: " + goal));
         all.sometimes().forEach(goal -> unchecked.add("expect.sometimes: " + goal));
@@ -94,9 +98,13 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
     ExplorationCoverage afterSearch(Scenario scenario, KernelModel searched) {
         List<Proposition> always = new ArrayList<>();
         List<String> more = new ArrayList<>(unchecked);
+        AlgorithmCatalog.addKnownEvents(scenario.cluster(), searched.evidence());
         for (Proposition what : checked.always()) {
-            if (ABOUT_TERMS.contains(what.name()) && searched.hasOnlyLeadersWithoutTerm()) {
-                more.add("expect.always: " + what + " (no leader had a term)");
+            Optional<String> why = what.subjects().contains(Subject.TERM) && searched.hasOnlyLeadersWithoutTerm()
+                    ? Optional.of(Subject.TERM.describeAbsence())
+                    : searched.evidence().explainUntested(what, scenario.cluster());
+            if (why.isPresent()) {
+                more.add("expect.always: " + what + " (" + why.get() + ")");
             } else {
                 always.add(what);
             }

@@ -4,6 +4,7 @@ import dev.regente.sim.core.SplitMix64;
 import dev.regente.sim.explore.search.Action;
 import dev.regente.sim.explore.search.BrokenProperty;
 import dev.regente.sim.explore.search.Model;
+import dev.regente.sim.scenario.PropertyType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -221,7 +222,7 @@ public final class PackedRingModel implements Model<Long> {
                     : readRole(state, other) != LOST || (hasLowerId(state, other, winner) && isStarter(state, other));
             if (wrong) {
                 return List.of(new BrokenProperty(
-                        "one-leader-at-a-time",
+                        PropertyType.ONE_LEADER_AT_A_TIME.key(),
                         formatNode(winner) + " has won, and " + formatNode(other) + " does not fit"));
             }
         }
