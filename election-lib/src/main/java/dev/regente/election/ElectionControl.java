@@ -1,12 +1,16 @@
 package dev.regente.election;
 
+import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.storage.DataDirectory;
+import dev.regente.election.storage.RecordStore;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshException;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -61,6 +65,27 @@ public final class ElectionControl {
             return data.wasWritten(ElectionDriver.TERM_STORE);
         } catch (StorageException e) {
             throw new ElectionStartException(e);
+        }
+    }
+
+    /**
+     * Like {@link #checkData}, but returns false also if the node has only waited with this directory: it never got the
+     * right to vote, and never asked to replace a lost directory. Call it before the start.
+     *
+     * @throws ElectionStartException if the check fails, with the message that {@link Election#start} would give
+     */
+    public boolean mayHaveVoted() throws ElectionStartException {
+        if (!checkData()) {
+            return false;
+        }
+        Path file = local.config().data().orElseThrow().resolve(ElectionDriver.TERM_STORE + ".record");
+        try {
+            return RecordStore.readWithoutLocking(file).stream()
+                    .map(record -> TermRecord.fromValue(record).disk())
+                    .anyMatch(disk -> disk.admitted() || disk.replacing() || disk.returned());
+        } catch (IOException e) {
+            // The start reports a damaged record.
+            return true;
         }
     }
 

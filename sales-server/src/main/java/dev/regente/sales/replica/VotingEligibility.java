@@ -73,7 +73,8 @@ final class VotingEligibility {
             status = VotingStatus.LEARNS;
         } else if (log.votingStatus() != null) {
             status = log.votingStatus();
-        } else if (!isNew) {
+        } else if (!isNew && !log.isOnlyBackup()) {
+            // A journal of an early release has no status. A restored node has none because it was never admitted.
             status = VotingStatus.VOTES;
         }
         if (status != VotingStatus.VOTES) {

@@ -203,7 +203,10 @@ public final class SalesNode implements AutoCloseable {
             // process. The log needs to know whether the election has used this directory before. If it has, an empty
             // log does not prove that the cluster is new: this node may have replaced a lost directory, and been
             // stopped before it had copied the log from its peers.
-            boolean knownDisk = election.control().checkData();
+            // A restored node that has only waited so far goes on waiting, which needs no answer from all its peers.
+            boolean knownDisk = BackupMembership.readRestoredFile(settings.data).isPresent()
+                    ? election.control().mayHaveVoted()
+                    : election.control().checkData();
             node.createAndStartParts(election.config(), knownDisk);
             return node;
         } catch (ElectionStartException | DatabaseException | IllegalArgumentException e) {

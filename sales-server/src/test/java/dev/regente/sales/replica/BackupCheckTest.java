@@ -117,6 +117,19 @@ class BackupCheckTest {
         assertThat(waits()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"WAITS, false", "LEARNS, false", "LEARNS, true"})
+    void promisesAfterARestartOnlyIfItWasAdmitted(VotingStatus onNewDisk, boolean wasAdmitted) {
+        node = new TestReplica(3, BACKUP, List.of(), VotingStatus.WAITS);
+        if (wasAdmitted) {
+            node.ask(new ReplicaRequest.Admitted());
+        }
+        node = new TestReplica(3, BACKUP, node.disk(), onNewDisk);
+        confirm(N2);
+        node.receive(N2, new ReplicaMessage.Promise(3));
+        assertThat(node.kernel().log().promisedTerm()).isEqualTo(wasAdmitted ? 3 : BACKUP.term());
+    }
+
     @Test
     void snapshotFromAPeerIsNoBackup() {
         node = new TestReplica(3, BACKUP, List.of(Value.rec("promise").with("term", 2)));

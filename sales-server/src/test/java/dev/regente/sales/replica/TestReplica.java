@@ -63,8 +63,12 @@ final class TestReplica implements Host<ReplicaMessage> {
 
     /** Node 1, whose database is a backup or snapshot at this position. */
     TestReplica(int nodes, Position installed, List<Value> log) {
+        this(nodes, installed, log, VotingStatus.VOTES);
+    }
+
+    TestReplica(int nodes, Position installed, List<Value> log, VotingStatus onNewDisk) {
         restored.addAll(log);
-        kernel = new ReplicaKernel(Roster.of(nodes), N1, SMALL, installed.index(), installed, VotingStatus.VOTES)
+        kernel = new ReplicaKernel(Roster.of(nodes), N1, SMALL, installed.index(), installed, onNewDisk)
                 .checkingBackup();
         kernel.on(new Event.Started<>(new Restored(Map.of("journal", log)), 7), this);
     }

@@ -3,10 +3,12 @@ package dev.regente.sales.server;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.Attachment;
 import dev.regente.election.members.StoppedNode;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.log.ReplicatedLog;
+import dev.regente.sales.replica.ReplicaLog;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -125,6 +127,52 @@ class BackupRecoveryIT {
             awaitRefusal(cluster);
             assertThat(cluster.node(3).log().unhealthyReason()).isEmpty();
         }
+    }
+
+    @Test
+    void twoOfThreeServeAlthoughOneWasRestartedWhileItWaited() throws Exception {
+        try (TestCluster cluster = new TestCluster(dir, 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+            restoreAndStart(cluster, 1);
+            cluster.stop(1);
+            cluster.start(1);
+            restoreAndStart(cluster, 2);
+            cluster.record("new");
+            cluster.awaitReady(1);
+        }
+    }
+
+    @Test
+    void nodeThatIsRestoredAgainAndReplacedCatchesUpBeforeItVotes() throws Exception {
+        try (TestCluster cluster = new TestCluster(dir, 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+            for (int id = 1; id <= 3; id++) {
+                restoreAndStart(cluster, id);
+            }
+            for (int id = 1; id <= 3; id++) {
+                cluster.awaitReady(id);
+            }
+            cluster.record("new");
+            cluster.stop(1);
+            Files.move(cluster.data(1), dir.resolve("lost"));
+            restoreAndStart(cluster, 1);
+            cluster.stop(1);
+            cluster.replaceDisk(1);
+            // Peers that keep running would remind node 1 of its earlier log.
+            cluster.stop(2);
+            cluster.stop(3);
+            for (int id = 1; id <= 3; id++) {
+                cluster.start(id);
+            }
+            cluster.awaitReady(1);
+            cluster.stop(1);
+            assertThat(Attachment.readRecords(cluster.data(1), "replica", ReplicaLog.STORE)
+                            .toString())
+                    .contains("LEARNS");
+        }
+    }
+
+    private void restoreAndStart(TestCluster cluster, int id) throws Exception {
+        run(0, "restore", "--from", dir.resolve("backup.db"), "--data", cluster.data(id), "--id", id);
+        cluster.start(id);
     }
 
     private static void awaitRefusal(TestCluster cluster) throws Exception {

@@ -3,16 +3,11 @@ package dev.regente.sales.server;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.Election;
-import dev.regente.election.ElectionRequest;
-import dev.regente.election.Preemption;
-import dev.regente.election.Safety;
 import dev.regente.sales.log.ReplicatedLog;
 import dev.regente.sales.replica.ReplicaConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -116,18 +111,7 @@ class SnapshotIT {
         cluster.start(1);
         assertThat(cluster.node(1).election().explain().toString()).contains("mute=");
         cluster.stop(1);
-        try (Election replacing = Election.builder("test")
-                .node(1)
-                .peers(cluster.peers)
-                .safety(Safety.TOKENS)
-                .preemption(Preemption.afterStable(Duration.ofSeconds(1)))
-                .asksBeforeHandOff()
-                .data(cluster.data(1))
-                .build()) {
-            replacing.start();
-            replacing.control().request(new ElectionRequest.Replace(false));
-            await("replaced", () -> !replacing.explain().toString().matches("does-not-answer.*|.*mute=.*"));
-        }
+        cluster.replaceDisk(1);
         cluster.start(1);
         record(5);
         awaitAllSales(cluster);

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.regente.election.Election;
+import dev.regente.election.ElectionRequest;
+import dev.regente.election.Preemption;
+import dev.regente.election.Safety;
 import dev.regente.election.kernel.Value;
 import dev.regente.kit.FreePorts;
 import dev.regente.sales.domain.Cents;
@@ -137,6 +141,22 @@ final class TestCluster implements AutoCloseable {
 
     void stop(int id) {
         nodes.remove(id).close();
+    }
+
+    /** Does what {@code regente node replace} does for a stopped node. */
+    void replaceDisk(int id) throws Exception {
+        try (Election replacing = Election.builder("test")
+                .node(id)
+                .peers(peers)
+                .safety(Safety.TOKENS)
+                .preemption(Preemption.afterStable(Duration.ofSeconds(1)))
+                .asksBeforeHandOff()
+                .data(data(id))
+                .build()) {
+            replacing.start();
+            replacing.control().request(new ElectionRequest.Replace(false));
+            await("replaced", () -> !replacing.explain().toString().matches("does-not-answer.*|.*mute=.*"));
+        }
     }
 
     SalesNode node(int id) {
