@@ -230,6 +230,18 @@ class NodeCommandIT {
         assertThat(directory.resolve("1.log")).content().contains("not return", place + line);
     }
 
+    @Test
+    void handlerThatSendsWithoutEndIsStoppedBeforeItFillsTheHeap() throws Exception {
+        Path project = createProject("bully", "java", "Bully.java");
+        Files.writeString(
+                project.resolve("src/main/java/Bully.java"),
+                Course.solution("bully")
+                        .replace("lead();", "while (self != null) host.send(NodeId.of(1), new Answer());"));
+        start(project, LoopbackPorts.peers(2), 2);
+        assertThat(nodes.get(2).waitFor()).isEqualTo(LabCommand.FAILED);
+        assertThat(directory.resolve("2.log")).content().contains("not return after sending", "Bully.java:");
+    }
+
     /** An idle connection is probed after 11 s, and with the default timeout it is dropped 5 s later. */
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no SIGSTOP")

@@ -34,6 +34,8 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
 
     private static final String WAIT = "$wait";
     private static final int MAX_BUFFERED_EVENTS = 10_000;
+    /** An endless loop that sends would fill the heap before the watchdog reports it. */
+    private static final int MAX_SENT_PER_EVENT = 50_000;
 
     /** Published when the student's kernel starts. */
     record KernelStarted() implements Notice {}
@@ -158,6 +160,7 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
      */
     private final class StudentHost implements Host<Object> {
         private final Host<Object> host;
+        private int sent;
 
         StudentHost(Host<Object> host) {
             this.host = host;
@@ -173,6 +176,10 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
             if (!setting.nodes().contains(to)) {
                 throw new IllegalArgumentException(
                         setting.self() + " sends " + message + " to " + to + ", which does not exist");
+            }
+            if (++sent > MAX_SENT_PER_EVENT) {
+                throw new IllegalStateException(
+                        "the handler did not return after sending " + MAX_SENT_PER_EVENT + " messages");
             }
             host.send(to, message);
             traffic.accept(new MessageSeen(setting.self(), to, message));
