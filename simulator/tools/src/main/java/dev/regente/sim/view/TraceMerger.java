@@ -277,10 +277,7 @@ public final class TraceMerger {
                     .mapToLong(other -> other.computeCorrectedTime(0))
                     .min()
                     .orElse(Long.MAX_VALUE);
-            List<End> peerEnds = nodes.stream()
-                    .flatMap(
-                            peer -> connections.findEnd(process, last, peer).flatMap(connections::findPeerEnd).stream())
-                    .toList();
+            List<End> peerEnds = connections.findLastPeerEnds(process, nodes, restartNanos);
             OptionalLong noticed = peerEnds.stream()
                     .filter(peerEnd -> peerEnd.closed() != End.NEVER)
                     .mapToLong(peerEnd -> peerEnd.process().computeCorrectedTime(peerEnd.closed()))

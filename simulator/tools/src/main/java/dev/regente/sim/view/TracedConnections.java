@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The successive connections between real nodes, as the traces of their two ends show them.
@@ -123,6 +124,26 @@ final class TracedConnections {
     /** Returns the other end of a connection, if a trace shows it. */
     Optional<End> findPeerEnd(End end) {
         return Optional.ofNullable(peerEnds.get(end));
+    }
+
+    /**
+     * Returns the peers' ends of the connections that a process had when its trace ended. If it had none, it may have
+     * stopped while it was reconnecting, so that only its peers recorded the last connections.
+     */
+    List<End> findLastPeerEnds(TracedProcess process, Set<Integer> peers, long restartNanos) {
+        int last = process.events.size() - 1;
+        long lastNanos = process.computeCorrectedTime(last);
+        List<End> paired = new ArrayList<>();
+        List<End> unpaired = new ArrayList<>();
+        for (int peer : peers) {
+            findEnd(process, last, peer).flatMap(this::findPeerEnd).ifPresent(paired::add);
+            listEnds(peer, process.node).stream()
+                    .filter(end -> !peerEnds.containsKey(end) && end.process().computeCorrectedTime(0) < lastNanos)
+                    .filter(end -> lastNanos < end.openedNanos() && end.openedNanos() < restartNanos)
+                    .findFirst()
+                    .ifPresent(unpaired::add);
+        }
+        return paired.isEmpty() ? unpaired : paired;
     }
 
     private List<End> listEnds(int node, int peer) {

@@ -377,7 +377,9 @@ class StoryIT {
 
     @Test
     void shortenedStoryTellsWhoStepsDownAfterTwoLeaders() {
+        browser.executeScript("Story.MOST = 4");
         assertThat(storyOf("a-lossy-network-makes-two-coordinators", "en"))
+                .doesNotContain("hears no leader")
                 .containsPattern("two-leaders 38.940 .*\\nretires .* Node 2 steps down");
     }
 

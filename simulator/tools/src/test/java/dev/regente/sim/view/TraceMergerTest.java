@@ -241,6 +241,15 @@ class TraceMergerTest {
                 .startsWith("3 at 22", "2 at 32", "1 at 34");
     }
 
+    @Test
+    void processStopsWhenItsPeersLoseAConnectionThatItNeverRecorded() throws Exception {
+        assertThat(TraceMerger.mergeTraces(readRepeatedExercise()).events())
+                .filteredOn(event -> event.path("kind").asText().equals("crashed"))
+                .extracting(event -> event.path("node") + " at "
+                        + Math.round(event.path("at").asLong() / 1e9))
+                .endsWith("3 at 371", "1 at 381");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void deletedFirstAttemptOfOneNodeMovesNoClock(int index) throws Exception {
