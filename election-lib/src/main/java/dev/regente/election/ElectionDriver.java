@@ -260,6 +260,7 @@ class ElectionDriver implements KernelSetup.Listener {
     @Override
     public void onNotice(Notice notice, long nanos) {
         if (notice instanceof ElectionNotice.LeadUntil it) {
+            gate.forgetTargetIf(target -> !setup.election().isAcknowledgedBy(target, nanos));
             if (!clockJumps.isWaiting()
                     && !state.beginOrExtendLeadership(it.token(), it.untilNanos())
                     && it.untilNanos() - nanos > 0) {
@@ -293,6 +294,7 @@ class ElectionDriver implements KernelSetup.Listener {
 
     @Override
     public void onPeerConnected(NodeId peer, String profile) {
+        gate.forgetTargetIf(peer::equals);
         try {
             services.remove(peer);
             Service.parse(profile).ifPresent(service -> services.put(peer, service));

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,14 @@ final class WorkGate {
             askAfterWork(new ElectionAsk.HandOff(target), Thread.currentThread());
         }
         return true;
+    }
+
+    /** Forgets a refused preemption if its target has been away, and so owes a new hold-down. Called on the event loop. */
+    void forgetTargetIf(Predicate<NodeId> hasBeenAway) {
+        WantedTransfer last = wanted;
+        if (last != null && hasBeenAway.test(last.target())) {
+            wanted = null;
+        }
     }
 
     private boolean watchOverdueWork() {

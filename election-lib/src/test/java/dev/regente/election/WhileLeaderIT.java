@@ -3,8 +3,10 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.loop.NanoClock;
 import dev.regente.election.observe.Health;
 import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.tcp.LoopbackPorts;
 import java.io.File;
 import java.io.IOException;
@@ -218,6 +220,54 @@ class WhileLeaderIT {
         mayReturn.release();
         await(() -> work.size() == 7, () -> work);
         assertThat(work.subList(4, 7)).containsExactly("1 is interrupted", "1 returns too late", "1 begins");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void refusedPreemptionIsNotRepeatedForATargetThatHasStopped(boolean startsAgain) throws Exception {
+        List<String> trace = new CopyOnWriteArrayList<>();
+        for (int id = 1; id <= 3; id++) {
+            start(
+                    id,
+                    node(id, peers)
+                            .preemption(Preemption.afterStable(NO_LIMIT))
+                            .trace(trace::add)
+                            .whileLeader(createTask(id), Duration.ofMillis(100)));
+        }
+        int first = awaitWorker();
+        AwaitElection.awaitVoters(List.copyOf(nodes.values()));
+        Election leader = nodes.get(first);
+        Election target = nodes.get(first % 3 + 1);
+        assertThat(leader.handOff(0).join().done()).isFalse();
+        ElectionDriver driver = leader.local().requireDriver();
+        var request = new ElectionNotice.HandOffWanted(
+                target.config().self(), leader.lead().orElseThrow().token());
+        driver.loop()
+                .submit(() -> {
+                    driver.onNotice(request, NanoClock.nanos());
+                    return true;
+                })
+                .join();
+
+        target.stop();
+        // By then, each acknowledgement from before the stop is outdated.
+        long outdatedNanos = NanoClock.nanos() + leader.config().timeout().toNanos();
+        if (startsAgain) {
+            target.start();
+            await(() -> driver.loop()
+                    .submit(() -> driver.setup.election().isAcknowledgedBy(request.target(), outdatedNanos))
+                    .join()
+                    .orElseThrow());
+        } else {
+            await(() -> NanoClock.nanos() - outdatedNanos > 0);
+            awaitRenewal(leader);
+            awaitRenewal(leader);
+        }
+        mayReturn.release();
+        await(() -> work.size() == 4, () -> work);
+        assertThat(work).endsWith(first + " begins");
+        awaitRenewal(leader);
+        assertThat(trace).filteredOn(line -> line.contains("not-heard-lately")).isEmpty();
     }
 
     @ParameterizedTest
