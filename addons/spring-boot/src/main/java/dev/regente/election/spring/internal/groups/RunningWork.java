@@ -140,8 +140,22 @@ public final class RunningWork {
 
     /** Returns whether a thread is blocked in {@link System#exit}, which waits for the shutdown hooks. */
     private static boolean isInExit(Thread thread) {
-        return Arrays.stream(thread.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
+        // Taking a stack stops the whole JVM.
+        return isJvmShuttingDown()
+                && Arrays.stream(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
+    }
+
+    private static boolean isJvmShuttingDown() {
+        try {
+            // This removes nothing, because a hook runs only during the shutdown.
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException e) {
+            return true;
+        } catch (SecurityException e) {
+            return false; // An application that may not use shutdown hooks has none that waits.
+        }
     }
 
     /**
