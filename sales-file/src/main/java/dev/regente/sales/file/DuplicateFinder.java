@@ -241,7 +241,15 @@ public final class DuplicateFinder {
      */
     private void matchShiftedLines(List<ShiftedLine> lines, int[] unclaimed) {
         BitSet onOwnDay = claimSales(lines, line -> List.of(line.ownContent()), unclaimed.clone());
-        BitSet onAnyDay = claimSales(lines, ShiftedLine::allContents, unclaimed);
+        // Voided lines match on another day only if all of them seem to have been recorded again.
+        boolean isComplete = voidedCount == 0
+                && claimSales(lines, ShiftedLine::allContents, unclaimed.clone())
+                                .cardinality()
+                        == lines.size();
+        BitSet onAnyDay = claimSales(
+                lines,
+                line -> line.wasVoided() && !isComplete ? List.of(line.ownContent()) : line.allContents(),
+                unclaimed);
         int onOtherDays = onAnyDay.cardinality() - onOwnDay.cardinality();
         boolean wereLeftOut = wasImported
                 && onOtherDays > 0

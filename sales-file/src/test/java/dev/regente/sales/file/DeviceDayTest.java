@@ -1,16 +1,21 @@
 package dev.regente.sales.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sales.file.ImportedSales.Form;
 import dev.regente.sales.file.ImportedSales.Line;
+import dev.regente.sales.file.RecordedSales.Recorded;
+import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.table.ImportAnswers;
 import java.io.IOException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -107,5 +112,53 @@ class DeviceDayTest {
 
         assertThat(timed.id()).isEqualTo(plain.id());
         assertThat(timed.text()).startsWith("2025-07-14 00:30;");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', 7@14T02:59 7@14T03:01, 13",
+        "'', 7@13T23:59 7@14T00:01, 13",
+        "'', 7@13T22:00 7@14T02:00 7@14T04:00 8@14T04:00, 13 14",
+        "once-per=Order, 7@14T02:30 8@14T02:40 7@14T03:10 8@14T03:20, 13 13",
+        "once-per=Order, 7@14T01:00 7@14T22:00, 13 14",
+        "once-per=Order, 7@14T02:00 7@15T02:00, 13 14"
+    })
+    void orderAcrossMidnightIsOneSaleButItsNumberMayReturnNextDay(String answer, String items, String days)
+            throws IOException {
+        List<Line> lines = Stream.of(items.split(" "))
+                .map(item -> item.split("@", -1))
+                .map(item -> new Line(item[0], LocalDateTime.parse("2025-07-" + item[1]), 25))
+                .toList();
+        ImportAnswers answers = ImportAnswers.NONE.withAdded(answer.isEmpty() ? List.of() : List.of(answer));
+        ImportOptions options = new ImportOptions(null, null, null, "centro", null, SHOP, SHOP, Map.of(), answers);
+        for (Form form : Form.values()) {
+            assertThat(Upload.check(ImportedSales.write(form, lines, "Order total", "Order"), options)
+                            .rows())
+                    .as("%s", form)
+                    .map(row -> row.date().substring(8))
+                    .containsExactly(days.split(" "));
+        }
+        String text = new String(ImportedSales.write(Form.TEXT, lines, "Order total", "Order"), UTF_8);
+        byte[] unevenTotals = text.replaceFirst("25\\.00", "25").getBytes(UTF_8);
+        assertThat(Upload.check(unevenTotals, options).rows()).hasSameSizeAs(days.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"America/Sao_Paulo, 2025-07-13", "UTC, 2025-07-14"})
+    void voidedImportOfAnEarlierReleaseIsRecordedAgainInFullAndOnce(ZoneId secondZone, String lateDay)
+            throws IOException {
+        List<Line> monday = tickets("13T17:00", "14T00:30");
+        servers.importFile(Form.DATE_CELL, monday, ZoneOffset.UTC, ZoneOffset.UTC);
+        servers.sales.replaceAll(
+                (id, sale) -> new Recorded(id, sale.date(), sale.store(), "", sale.amount(), true, false));
+        if (secondZone.equals(SHOP)) {
+            servers.importFile(Form.TEXT, tickets("14T15:00"), SHOP, SHOP);
+        }
+        int before = servers.sales.size();
+
+        servers.importFile(Form.DATE_CELL, monday, secondZone, secondZone);
+        servers.importFile(Form.DATE_CELL, monday, SHOP, SHOP);
+
+        assertThat(servers.dates().stream().skip(before)).containsExactly("2025-07-13", lateDay);
     }
 }

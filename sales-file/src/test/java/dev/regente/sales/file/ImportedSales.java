@@ -55,9 +55,13 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
     record Line(String id, LocalDateTime time, int amount) {}
 
     static byte[] write(Form form, List<Line> lines) {
-        StringBuilder text = new StringBuilder("Created (UTC),Amount,id\n");
+        return write(form, lines, "Amount", "id");
+    }
+
+    static byte[] write(Form form, List<Line> lines, String amountHeading, String idHeading) {
+        StringBuilder text = new StringBuilder("Created (UTC)," + amountHeading + "," + idHeading + "\n");
         StringBuilder rows =
-                new StringBuilder("<row>" + cell("Created (UTC)") + cell("Amount") + cell("id") + "</row>");
+                new StringBuilder("<row>" + cell("Created (UTC)") + cell(amountHeading) + cell(idHeading) + "</row>");
         for (Line line : lines) {
             String serial = String.valueOf(
                     25_569 + line.time().toInstant(ZoneOffset.UTC).toEpochMilli() / 86_400_000.0);

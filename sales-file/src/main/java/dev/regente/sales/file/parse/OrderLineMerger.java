@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -102,6 +103,9 @@ public final class OrderLineMerger {
     private final boolean suspectsRepeats;
     private final Map<Integer, Order> orders = new HashMap<>();
 
+    /** For each order near a midnight: 1 if its first line is before that midnight, and 2 if it is after it. */
+    private final HashedTextMap sidesOfMidnight = new HashedTextMap();
+
     /** The first line of the current order, or null. */
     private Table.Line firstLineOfOrder;
 
@@ -154,9 +158,23 @@ public final class OrderLineMerger {
         boolean lacksAmount = parser.fieldText(SaleField.AMOUNT).isEmpty();
         Table.Line whole = hasNumberAbove ? inheritCells(line) : line;
         parser.setLine(whole);
-        Item item = assignLineToOrder(whole, number, parser.buildGroupKey(format, dateAbove), lacksAmount);
+        Item item = assignLineToOrder(whole, number, dateAbove, lacksAmount);
         parser.setLine(line);
         return item;
+    }
+
+    /** Returns the store, till and day of the current line. An order that spans midnight has the day of its first line. */
+    private String buildGroupKeyOfOrder(String number, long total, LocalDate dateAbove) {
+        String key = parser.buildGroupKey(format, dateAbove);
+        Optional<LocalDate> midnight = parser.findNearMidnight(format);
+        if (midnight.isEmpty()) {
+            return key;
+        }
+        String till = key.substring(0, key.lastIndexOf('\n') + 1);
+        String before = till + midnight.get().minusDays(1);
+        String order = String.join("\n", number, before, String.valueOf(total));
+        long side = sidesOfMidnight.putIfAbsent(order, key.equals(before) ? 1 : 2);
+        return side == 0 ? key : side == 1 ? before : till + midnight.get();
     }
 
     private Table.Line inheritCells(Table.Line line) {
@@ -173,10 +191,11 @@ public final class OrderLineMerger {
         return new Table.Line(line.number(), cells, line.text(), line.fault());
     }
 
-    private Item assignLineToOrder(Table.Line line, String number, String storeAndDay, boolean lacksAmount) {
-        String place = number + '\n' + storeAndDay;
+    private Item assignLineToOrder(Table.Line line, String number, LocalDate dateAbove, boolean lacksAmount) {
         long total = AmountParser.toCents(
                 columns.parseAmount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO));
+        String storeAndDay = buildGroupKeyOfOrder(number, total, dateAbove);
+        String place = number + '\n' + storeAndDay;
         InvalidLineException fault = null;
         long remaining = total;
         try {

@@ -20,8 +20,10 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -33,6 +35,8 @@ import java.util.stream.Stream;
  * a valid sale. Call {@link #setLine} first; the other methods work on that line.
  */
 public final class SaleParser {
+    private static final int NEAR_MIDNIGHT_SECONDS = 3 * 3600;
+
     private static final int PRODUCT_LIMIT = 100;
     private static final int NOTE_LIMIT = 200;
     private static final int PAYMENT_LIMIT = 40;
@@ -70,6 +74,7 @@ public final class SaleParser {
     private final CellValueCache<Optional<ParsedDate>> days;
     private final CellValueCache<Optional<ParsedDate>> deviceDays;
     private final CellValueCache<Optional<ParsedDate>> utcDays;
+    private final Map<ZoneId, CellValueCache<Optional<ParsedDate>>> daysByOffset = new HashMap<>();
     private final CellValueCache<Optional<String>> stores;
     private final CellValueCache<Optional<String>> sellers;
 
@@ -293,6 +298,25 @@ public final class SaleParser {
                                 .flatMap(read -> read.resolve(format.order()))
                                 .map(LocalDate::toString)
                                 .orElse(day));
+    }
+
+    /** If the current line has a time in UTC near the shop's midnight, returns the day that begins at that midnight. */
+    Optional<LocalDate> findNearMidnight(FileFormat format) {
+        Optional<LocalDate> later = findDayAfter(NEAR_MIDNIGHT_SECONDS, format);
+        return later.equals(findDayAfter(-NEAR_MIDNIGHT_SECONDS, format)) ? Optional.empty() : later;
+    }
+
+    /** Returns the shop's day this many seconds after the line's time. Only a time in UTC is moved. */
+    private Optional<LocalDate> findDayAfter(int seconds, FileFormat format) {
+        String written = fieldText(SaleField.DATE);
+        return parseDate(written)
+                .flatMap(read -> read.resolve(format.order()))
+                .map(day -> day.atStartOfDay(options.zone()).getOffset().getTotalSeconds() + seconds)
+                .filter(offset -> Math.abs(offset) <= ZoneOffset.MAX.getTotalSeconds())
+                .flatMap(offset -> daysByOffset
+                        .computeIfAbsent(ZoneOffset.ofTotalSeconds(offset), this::createDateParser)
+                        .apply(written))
+                .flatMap(read -> read.resolve(format.order()));
     }
 
     private static InvalidLineException createSkippedError() {
