@@ -165,9 +165,8 @@ public final class RequestForwarder {
     }
 
     private Duration chooseTimeout(String path) {
-        return path.startsWith("/api/reports/")
-                ? REPORT_TIMEOUT
-                : REQUEST_TIMEOUT.plus(extraTime.getOrDefault(path, Duration.ZERO));
+        Duration usual = path.startsWith("/api/reports/") ? REPORT_TIMEOUT : REQUEST_TIMEOUT;
+        return usual.plus(extraTime.getOrDefault(path, Duration.ZERO));
     }
 
     /** Polls until the response arrives, and abandons the request if the coordinator changes first. */
