@@ -77,6 +77,26 @@ class SellerPageIT extends PagesFixture {
     }
 
     @Test
+    void attemptsOfOneLoginShareAKey() {
+        shop.logIn(cluster.address(1), SellerPage.ANA);
+        browser.executeScript("""
+                const original = window.fetch;
+                window.sentKeys = [];
+                window.fetch = async (url, options) => {
+                  if (options?.body !== '{"cpf":"1"}') return original(url, options);
+                  return sentKeys.push(options.headers['Idempotency-Key']) === 1 ? new Promise(() => {}) : Response.json({});
+                };
+                // A second copy of the module knows only the page's own node.
+                import('/web/nodes.js?copy').then(async ({ ask }) => {
+                  for (let i = 0; i < 2; i++) await ask('/api/session', { method: 'POST', body: { cpf: '1' }, millis: 100 });
+                });""");
+        browser.await("sentKeys.length === 3");
+
+        assertThat(browser.evaluate("sentKeys.map((key) => sentKeys.indexOf(key)).join()"))
+                .isEqualTo("0,0,2");
+    }
+
+    @Test
     void slowRequestIsSentTwiceWhileItsNodeIsAliveAndEndsWhenNobodyWaits() {
         shop.logIn(cluster.address(1), SellerPage.ANA);
         browser.awaitText("#link", "Conectado");

@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 /** A fake server with scripted replies for each path. It repeats the last reply, and records all requests. */
 final class FakeNode implements AutoCloseable {
     /** A received request. */
-    record Asked(String method, String path, String authorization, String language, String body) {}
+    record Asked(String method, String path, String authorization, String language, String key, String body) {}
 
     /** A scripted reply. */
     private record Reply(int status, String location, String retryAfter, String body) {}
@@ -141,6 +141,7 @@ final class FakeNode implements AutoCloseable {
                 exchange.getRequestURI().toString(),
                 exchange.getRequestHeaders().getFirst("Authorization"),
                 exchange.getRequestHeaders().getFirst("Accept-Language"),
+                exchange.getRequestHeaders().getFirst("Idempotency-Key"),
                 body));
         while (!mayReply.getAsBoolean() && !threads.isShutdown()) {
             LockSupport.parkNanos(10_000_000);

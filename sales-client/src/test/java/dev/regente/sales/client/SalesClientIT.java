@@ -366,4 +366,23 @@ class SalesClientIT {
                 .contains("timed out", "--deadline")
                 .doesNotContain("majority");
     }
+
+    @Test
+    void attemptsOfALoginOrOfOneStepOfAnImportShareAKey() throws Exception {
+        FakeNode only = node().closeConnection("POST", "/api/session")
+                .on("POST", "/api/session", 200, "{'token':'t','name':'Ana','role':'manager'}")
+                .closeConnection("POST", "/api/imports/i/void")
+                .on("POST", "/api/imports/i/void", 200, "{'changed':2000,'more':true}")
+                .on("POST", "/api/imports/i/void", 200, "{'changed':1,'more':false}");
+        SalesClient client = client(only.address());
+
+        client.login("12345678901", "demo");
+        client.voidOrRestoreImport("i", "wrong", false, false);
+
+        List<String> keys = only.asked().stream()
+                .filter(asked -> asked.method().equals("POST"))
+                .map(FakeNode.Asked::key)
+                .toList();
+        assertThat(keys).doesNotContainNull().map(keys::indexOf).containsExactly(0, 0, 2, 2, 4);
+    }
 }

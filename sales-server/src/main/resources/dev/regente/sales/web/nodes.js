@@ -169,7 +169,10 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
   // When a node last showed that it works on the request. If it then fails, the others still get their time.
   let aliveAt = began;
   const end = () => Math.min(began + limit, aliveAt + Math.max(DEADLINE_MILLIS, millis));
-  const open = new OpenAttempts((base, controller, onPart) => attempt(base, url, options, limit, controller, onPart));
+  // With this key, a wrong password counts once. Other origins do not allow the header.
+  const key = method === 'POST' && path === '/api/session' && crypto.getRandomValues(new Uint32Array(4)).join('-');
+  const optionsAt = (base) => (key && base === location.origin ? { ...options, headers: { ...headers, 'Idempotency-Key': key } } : options);
+  const open = new OpenAttempts((base, controller, onPart) => attempt(base, url, optionsAt(base), limit, controller, onPart));
   signal?.addEventListener('abort', () => open.abortAll());
   let last = new Refusal(0, { reason: 'no-node' });
   // A refusal that the node's other attempt may have caused, while that attempt is awaited.

@@ -1,6 +1,7 @@
 package dev.regente.sales.client.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.UUID;
 
 /**
  * An HTTP request to the sales API. Every retry sends the request unchanged.
@@ -13,8 +14,20 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param conflictIsFinal whether status 409 (Conflict) proves that the request was never carried out, not even by an
  *     earlier attempt whose response was lost. This is true for requests that record sales: if an earlier attempt had
  *     recorded the sale, the retry would get status 200
+ * @param idempotencyKey lets the server recognize the attempts of a request that has no id in its body, or null
  */
-record ApiRequest(String method, String path, JsonNode body, String token, boolean changes, boolean conflictIsFinal) {
+record ApiRequest(
+        String method,
+        String path,
+        JsonNode body,
+        String token,
+        boolean changes,
+        boolean conflictIsFinal,
+        UUID idempotencyKey) {
+    ApiRequest(String method, String path, JsonNode body, String token, boolean changes, boolean conflictIsFinal) {
+        this(method, path, body, token, changes, conflictIsFinal, null);
+    }
+
     static ApiRequest forRead(String path, String token) {
         return new ApiRequest("GET", path, null, token, false, false);
     }
@@ -25,6 +38,10 @@ record ApiRequest(String method, String path, JsonNode body, String token, boole
 
     static ApiRequest forRecordingSales(String path, JsonNode body, String token) {
         return new ApiRequest("POST", path, body, token, true, true);
+    }
+
+    ApiRequest withIdempotencyKey() {
+        return new ApiRequest(method, path, body, token, changes, conflictIsFinal, UUID.randomUUID());
     }
 
     /** Returns whether the request has a session token, or a body, which may contain a password. */

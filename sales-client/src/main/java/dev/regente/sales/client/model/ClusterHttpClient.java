@@ -162,6 +162,9 @@ final class ClusterHttpClient implements RetryState.Transport {
             message.header("Content-Type", "application/json");
             body = HttpRequest.BodyPublishers.ofString(request.body().toString());
         }
+        if (request.idempotencyKey() != null) {
+            message.header("Idempotency-Key", request.idempotencyKey().toString());
+        }
         message.method(request.method(), body);
         return http.sendAsync(message.build(), info -> new BoundedBodySubscriber(MAX_REPLY_BYTES, onBytes));
     }

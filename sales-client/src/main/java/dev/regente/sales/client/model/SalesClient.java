@@ -92,7 +92,8 @@ public final class SalesClient {
         ObjectNode body = newJsonObject().put("cpf", cpf).put("password", password);
         // The login is sent as a request that changes no data, because repeating it is harmless: if a lost response
         // leads to a second session, the unused session expires.
-        JsonNode answer = http.send(new ApiRequest("POST", "/api/session", body, null, false, false))
+        JsonNode answer = http.send(
+                        new ApiRequest("POST", "/api/session", body, null, false, false).withIdempotencyKey())
                 .body();
         String token = answer.path("token").asText("");
         String role = answer.path("role").asText("");
@@ -298,7 +299,8 @@ public final class SalesClient {
         JsonNode answer;
         do {
             ObjectNode body = newJsonObject().put("reason", reason);
-            answer = post(path, alike ? body.put("alike", true) : body);
+            ApiRequest step = ApiRequest.forWrite(path, alike ? body.put("alike", true) : body, requireToken());
+            answer = http.send(step.withIdempotencyKey()).body();
             changed += answer.path("changed").asInt();
         } while (answer.path("more").asBoolean());
         return changed;

@@ -86,7 +86,7 @@ public final class AccountRoutes {
         CompletionStage<Optional<User>> account = known.isPresent()
                 ? CompletableFuture.completedFuture(known)
                 : api.readLinearizable(view -> view.findUser(cpf));
-        return account.thenCompose(user -> checkPassword(cpf, user, password)
+        return account.thenCompose(user -> checkPassword(exchange, cpf, user, password)
                 .thenCompose(matched -> openSession(cpf, user.orElseThrow().passwordHash())));
     }
 
@@ -94,7 +94,8 @@ public final class AccountRoutes {
      * Checks a user's password. The returned stage fails if the password is wrong. A locked account is rejected before
      * any hashing is done, and a wrong password for an open account is recorded in the replicated log.
      */
-    private CompletionStage<Void> checkPassword(Cpf cpf, Optional<User> user, String password) {
+    private CompletionStage<Void> checkPassword(
+            ClientExchange exchange, Cpf cpf, Optional<User> user, String password) {
         failedLogins.countAttempt(cpf, services.clock(), "failed logins with this CPF");
         checkNotLocked(services.database()
                 .read(view -> view.findLoginFailures(cpf))
@@ -112,7 +113,10 @@ public final class AccountRoutes {
                     if (open.isEmpty()) {
                         throw createWrongLoginProblem();
                     }
-                    return api.submit(new Command.NoteFailedLogin(cpf, api.nowMillis()), Decision.LoginNoted.class)
+                    return api.submitOnce(
+                                    exchange,
+                                    new Command.NoteFailedLogin(cpf, api.nowMillis()),
+                                    Decision.LoginNoted.class)
                             .thenApply(noted -> {
                                 checkNotLocked(noted.lockedUntilMillis());
                                 throw createWrongLoginProblem();
@@ -199,7 +203,7 @@ public final class AccountRoutes {
         PasswordHasher.checkLength(next);
         return api.authenticate(exchange).thenCompose(caller -> {
             Cpf cpf = caller.cpf();
-            return checkPassword(cpf, Optional.of(caller.user()), current)
+            return checkPassword(exchange, cpf, Optional.of(caller.user()), current)
                     .thenCompose(matched -> setPassword(cpf, next, cpf, Optional.of(caller.session())));
         });
     }

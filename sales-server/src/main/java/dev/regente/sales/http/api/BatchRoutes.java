@@ -258,7 +258,8 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
         String reason = InputValidation.checkReason(
                 JsonBody.of(exchange, "reason", "alike").requireText("reason"));
         return api.authenticateManager(exchange, "void or restore an import")
-                .thenCompose(caller -> api.submit(
+                .thenCompose(caller -> api.submitOnce(
+                        exchange,
                         command.apply(id, new Sale.Voiding(caller.cpf(), reason, api.nowMillis())),
                         Decision.ImportChanged.class))
                 .thenApply(done -> Reply.ok(ResponseJson.newObject()

@@ -30,6 +30,7 @@ import java.util.function.Function;
  */
 public final class SalesGateway {
     private final RouteContext services;
+    private final RepeatedRequests<Decision> repeatedRequests = new RepeatedRequests<>();
     private final SalesDataReader database;
     private final SalesLog log;
     private final RateLimiter limiter;
@@ -180,6 +181,13 @@ public final class SalesGateway {
             }
             return kind.cast(decision);
         });
+    }
+
+    /** Submits a command only once for {@linkplain RepeatedRequests all attempts} of a request. */
+    <D extends Decision> CompletionStage<D> submitOnce(ClientExchange exchange, Command command, Class<D> kind) {
+        return repeatedRequests
+                .runOnce(exchange, () -> submit(command, Decision.class))
+                .thenApply(kind::cast);
     }
 
     /** Submits an encoded command, and returns the decision. */
