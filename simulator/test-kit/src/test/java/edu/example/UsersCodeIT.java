@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -98,6 +99,37 @@ class UsersCodeIT {
                 .hasMessageContainingAll(OWN_LINE, "to be less than 2", "replay it: ", "is no longer the leader: it ");
         assertThatThrownBy(create(THREE, node -> node.whileLeader(lead -> {})).progress("goes-on", List::size)::run)
                 .hasMessageContaining("task has returned");
+    }
+
+    @Test
+    void faultThatAppliesToSomeOfTheClustersIsAccepted() {
+        FaultScenarios mixed = FaultScenarios.ofNodes(1, 3).faults(FaultKind.PARTITION);
+        Set<Integer> sizes = new HashSet<>();
+        for (int seed = 1; seed <= 8; seed++) {
+            sizes.add(mixed.draw(seed).nodes().size());
+        }
+        assertThat(sizes).containsExactlyInAnyOrder(1, 3);
+    }
+
+    @Test
+    void progressIsRequiredAfterALostDiskOnlyIfALeaderCanBeElected() {
+        System.setProperty("regente.shrink", "0");
+        String wipe = "faults=[{ at: 2s, crash: 1, for: 3s }, { at: 3s, wipe: 1 }]";
+        FaultScenarios two =
+                FaultScenarios.ofNodes(2).faults(FaultKind.CLOCK_DRIFT).set(wipe);
+        assertWarnsOnce("progress was NOT CHECKED", create(two, WRITER).progress("goes-on", List::size));
+        assertThatThrownBy(create(THREE.faults(FaultKind.CLOCK_DRIFT).set(wipe), node -> {})
+                        .progress("goes-on", List::size)::run)
+                .hasMessageContaining("the work has not gone on");
+    }
+
+    @Test
+    void reportExplainsThatARandomNameCannotBeReplayed() {
+        assertThatThrownBy(create(
+                                THREE,
+                                node -> node.every(PERIOD, () -> node.call(UUID.randomUUID(), rows -> rows.add(1))))
+                        .invariant("empty", List::isEmpty)::run)
+                .hasMessageContaining("must not contain a random UUID");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.regente.kit;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
@@ -26,9 +27,13 @@ final class ApplicationChecks<R> implements Checker {
     private final Map<NodeId, ApplicationKernel<R>> processes;
     private final Map<String, Long> measuresAfterFaults = new HashMap<>();
     private final Map<NodeId, Object> stoppingAfterFaults = new HashMap<>();
+    private final Usage usage;
     private boolean haveFaultsEnded;
+    private boolean wasDiskLost;
+    private boolean wasElectedAfterFaults;
 
-    ApplicationChecks(R resource, Goals<R> goals, Map<NodeId, ApplicationKernel<R>> processes) {
+    ApplicationChecks(R resource, Goals<R> goals, Map<NodeId, ApplicationKernel<R>> processes, Usage usage) {
+        this.usage = usage;
         this.resource = resource;
         this.goals = goals;
         this.processes = processes;
@@ -47,6 +52,9 @@ final class ApplicationChecks<R> implements Checker {
             goals.progress().forEach((name, measure) -> measuresAfterFaults.put(name, measure.applyAsLong(resource)));
             processes.forEach((node, process) -> stoppingAfterFaults.put(node, process.findStoppingRun()));
         }
+        wasDiskLost |= occurrence.kind() == Occurrence.Kind.DISK && !world.isUp(occurrence.node());
+        wasElectedAfterFaults |=
+                haveFaultsEnded && occurrence.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance);
         if (SimulatedCluster.SERVER.equals(occurrence.part())) {
             goals.invariants().forEach((name, holds) -> Invariants.findFailure(holds, resource)
                     .ifPresent(thrown -> {
@@ -79,6 +87,13 @@ final class ApplicationChecks<R> implements Checker {
                                 + MORE_TIME);
             }
         });
+        if (wasDiskLost
+                && !wasElectedAfterFaults
+                && processes.values().stream()
+                        .noneMatch(process -> process.simulatedElection().isElected())) {
+            usage.needsOperator = true;
+            return;
+        }
         String advice = processes.values().stream().anyMatch(ApplicationKernel::hasTaskReturned)
                 ? ". The leader's whileLeader task has returned, and starts again only with a new leadership"
                 : MORE_TIME;

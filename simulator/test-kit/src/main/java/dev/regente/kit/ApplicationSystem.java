@@ -44,7 +44,7 @@ record ApplicationSystem<R>(
         Scenario.Cluster cluster = scenario.cluster();
         R created = resource.get();
         Map<NodeId, ApplicationKernel<R>> processes = new TreeMap<>();
-        ApplicationChecks<R> checks = new ApplicationChecks<>(created, goals, processes);
+        ApplicationChecks<R> checks = new ApplicationChecks<>(created, goals, processes, thread.usage());
         lastReport.set(checks.report);
         ApplicationKernel.Shared<R> shared = new ApplicationKernel.Shared<>(
                 created,

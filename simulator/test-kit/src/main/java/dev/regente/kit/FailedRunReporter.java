@@ -64,11 +64,15 @@ final class FailedRunReporter {
                     .withCulprits((property, published) -> WriteNotice.findLastWrites(published))
                     .withFinalState(() -> system.lastReport().get().takeSnapshot());
         }
-        return text.saveRunsAndBuildMessage(place, file -> {
+        String message = text.saveRunsAndBuildMessage(place, file -> {
             List<String> all = new ArrayList<>(commands.apply(file));
             all.add(formatMavenCommand(test, file));
             return all;
         });
+        return run.system() instanceof ApplicationSystem<?> && message.contains("NOT DETERMINISTIC")
+                ? message
+                        + "The value that names a write or call is part of the run: it must not contain a random UUID, the real time or an identity hash code.\n"
+                : message;
     }
 
     private static String formatMavenCommand(String test, Path file) {

@@ -102,7 +102,7 @@ public final class FaultScenario {
             throw createFailureError(system, result);
         }
         Map<String, String> idle = result.outcome().idleLines();
-        idle.remove(new Fault.Heal(faultsEndNanos()).text()); // the generator's own repair
+        ScenarioGenerator.listRepairs(faultsEndNanos()).forEach(repair -> idle.remove(repair.text()));
         idle.forEach((line, why) -> FailedRunReporter.warnOnce(
                 line, "NOT CHECKED with seed " + seed() + " (further seeds are not listed): " + line + "; " + why));
         return result.observations();

@@ -7,6 +7,7 @@ import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.ScenarioSetting;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -240,12 +241,32 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     /**
      * Generates the scenario for the given seed. The same settings, seed and version of Regente give the same scenario.
      *
-     * @throws IllegalArgumentException if none of the chosen kinds of fault applies to the cluster
+     * @throws IllegalArgumentException if none of the chosen kinds of fault applies to any of the chosen clusters
      */
     public FaultScenario draw(long seed) {
         ScenarioGenerator draw = new ScenarioGenerator(seed, kinds, duration.toNanos(), changesLease);
-        return draw.generate(
+        FaultScenario scenario = draw.generate(
                 draw.pickOne(sizes), draw.pickOne(algorithms), draw.pickOne(levels), settings, goals, operations);
+        if (!draw.hasFaults()) {
+            String problem = "none of the faults " + kinds + " applies to "
+                    + scenario.nodes().size() + " nodes with "
+                    + scenario.cluster().algorithm() + " at "
+                    + scenario.cluster().safety();
+            if (!canAnyClusterMeetFault(seed)) {
+                throw new IllegalArgumentException(
+                        problem + ", so the property would meet no fault; add another FaultKind to faults(...)");
+            }
+            FailedRunReporter.warnOnce(problem, problem + ", so the tries with this cluster meet no fault");
+        }
+        return scenario;
+    }
+
+    private boolean canAnyClusterMeetFault(long seed) {
+        return algorithms.stream().anyMatch(algorithm -> levels.stream().anyMatch(level -> {
+            ScenarioGenerator draw = new ScenarioGenerator(seed, kinds, duration.toNanos(), changesLease);
+            draw.generate(Collections.max(sizes), algorithm, level, settings, goals, operations);
+            return draw.hasFaults();
+        }));
     }
 
     @Override

@@ -58,6 +58,7 @@ final class ScenarioGenerator {
     private final Set<FaultKind> allowed;
     private final boolean changesLease;
     private final boolean endsInLastingCut;
+    private boolean hasFaults;
 
     ScenarioGenerator(long seed, Set<FaultKind> allowed, long faultsEndNanos, boolean changesLease) {
         this.changesLease = changesLease;
@@ -122,12 +123,7 @@ final class ScenarioGenerator {
         boolean isLibrary = !cluster.safety().equals("classic")
                 && AlgorithmCatalog.find(cluster).isEmpty();
         List<FaultKind> applicable = listApplicableKinds(scenario, isLibrary);
-        if (applicable.isEmpty() && scenario.faults().isEmpty()) {
-            throw new IllegalArgumentException("none of the faults " + allowed + " applies to "
-                    + cluster.ids().size()
-                    + " nodes with " + cluster.algorithm() + " at " + cluster.safety()
-                    + ", so the property would meet no fault; add another FaultKind to faults(...)");
-        }
+        hasFaults = !applicable.isEmpty() || !scenario.faults().isEmpty();
         if (Collections.disjoint(kinds, applicable)) {
             kinds.addAll(applicable);
         }
@@ -159,6 +155,11 @@ final class ScenarioGenerator {
         List<FaultKind> injected =
                 kinds.stream().filter(kind -> !CONDITIONS.contains(kind)).toList();
         return new FaultScenario(whole, new FaultInjector.Plan(injected, faultsEndNanos, endsInLastingCut), operations);
+    }
+
+    /** Returns whether any fault applies to the scenario that {@link #generate} has returned. */
+    boolean hasFaults() {
+        return hasFaults;
     }
 
     private List<FaultKind> listApplicableKinds(Scenario scenario, boolean isLibrary) {
@@ -200,9 +201,13 @@ final class ScenarioGenerator {
             int voters = draw.choose(4) == 0 ? 1 : (int) draw.between(nodes / 2 + 1, nodes);
             faults.add(new Fault.Members(0, scenario.cluster().ids().subList(0, voters)));
         }
-        faults.add(new Fault.Heal(faultsEndNanos));
-        faults.add(new Fault.Restart(faultsEndNanos, Target.Then.ALL));
+        faults.addAll(listRepairs(faultsEndNanos));
         return faults;
+    }
+
+    /** Returns the faults that repair whatever is broken when the time with faults ends. */
+    static List<Fault> listRepairs(long atNanos) {
+        return List.of(new Fault.Heal(atNanos), new Fault.Restart(atNanos, Target.Then.ALL));
     }
 
     private Scenario.Cluster generateCluster(int nodes, String algorithm, String safety) {

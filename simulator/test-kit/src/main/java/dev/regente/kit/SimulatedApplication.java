@@ -36,7 +36,8 @@ public final class SimulatedApplication<R> {
     /**
      * Creates an application for a generated scenario.
      *
-     * @param resource creates the shared resource; it must return a new object for each run
+     * @param resource creates the shared resource; it must return a new object for each run. One try may need several
+     *     runs, and the kit closes no resource
      */
     public static <R> SimulatedApplication<R> of(FaultScenario scenario, Supplier<? extends R> resource) {
         return new SimulatedApplication<>(scenario, resource);
@@ -129,6 +130,9 @@ public final class SimulatedApplication<R> {
     }
 
     private void warnOfUntestedWork(Usage usage, Observations observations) {
+        if (usage.needsOperator && !progress.isEmpty()) {
+            warn("progress was NOT CHECKED in a try in which no leader could be elected after the loss of a disk");
+        }
         if (usage.handlesCalls && !scenario.hasOperations()) {
             warn("no handler of onCall runs, because the scenario has no calls; add FaultScenarios.calls(...)");
         }

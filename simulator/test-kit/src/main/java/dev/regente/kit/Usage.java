@@ -6,6 +6,9 @@ final class Usage {
     boolean callsResource;
     boolean handlesCalls;
 
+    /** Whether a lost disk has left too few voters for an election, so that no code could make progress. */
+    boolean needsOperator;
+
     /** The longest period or sleep. */
     long longestWaitNanos;
 }

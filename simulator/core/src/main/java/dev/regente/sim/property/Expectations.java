@@ -6,6 +6,7 @@ import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Subject;
@@ -40,7 +41,7 @@ public final class Expectations implements Checker {
     private abstract class Expectation {
         final String text;
 
-        /** What must hold; null for {@code leader-at}. */
+        /** What must hold; null for a {@code leader-at} that names a node. */
         final Proposition what;
 
         Boolean held;
@@ -144,7 +145,8 @@ public final class Expectations implements Checker {
         }
         goals.leadsTo().forEach(each -> add(() -> new LeadsTo(each)));
         for (Expect.LeaderAt each : goals.leaderAt()) {
-            add(() -> new HoldsAtTime(each.toString(), null, each.atNanos()) {
+            Proposition what = each.node() == null ? Proposition.parse(PropertyType.NO_LEADER.key()) : null;
+            add(() -> new HoldsAtTime(each.toString(), what, each.atNanos()) {
                 @Override
                 void check(World world) {
                     held = view.leaders(world).equals(each.node() == null ? List.of() : List.of(each.node()));

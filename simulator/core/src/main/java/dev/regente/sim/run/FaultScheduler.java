@@ -176,14 +176,14 @@ final class FaultScheduler implements Checker {
     }
 
     /**
-     * Applies a fault, and keeps its effect for the report. A fault that restarts all stopped nodes is never
-     * recorded as missed, because it is normal that no node is stopped.
+     * Applies a fault, and keeps its effect for the report. Up to release 0.8, a restart of all nodes was never
+     * recorded as missed.
      *
      * @param scheduled the fault as the scenario lists it, which may wrap {@code fault} in a condition or a random time
      */
     private void apply(Fault scheduled, Fault fault, Choices.Stream choices) {
         FaultEffect effect = effects.apply(fault, choices);
-        if (!(fault instanceof Fault.Restart && fault.target() == Target.Then.ALL)) {
+        if (!(legacy && fault instanceof Fault.Restart && fault.target() == Target.Then.ALL)) {
             applied.add(new Applied(scheduled, effect));
         }
     }

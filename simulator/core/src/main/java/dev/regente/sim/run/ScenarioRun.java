@@ -176,6 +176,7 @@ public final class ScenarioRun {
                 InstalledChecks.EXPECT,
                 InstalledChecks.WORKLOAD + scenario.workload().app()));
         scenario.faults().forEach(fault -> lines.add(fault.text()));
+        scenario.expect().at(scenario.cluster().safety()).leaderAt().forEach(goal -> lines.add(goal.toString()));
         lines.addAll(scenario.expect()
                 .at(scenario.cluster().safety())
                 .propositionsByText()

@@ -13,4 +13,3 @@ faults:
   - { at: 20s, slow-disk: random, by: 800ms, for: 15s }
   - { at: 30s, crash: all, silent: true, for: 2s }
   - { at: 40s, partition: [[1], [3, 4, 5]], heal: 45s }
-  - { at: 50s, restart: all }
