@@ -71,6 +71,9 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
     private static final Pattern UNZONED = Pattern.compile(
             "(?i).*\\d[\\sT]+\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\s*[ap]\\.?\\s?m\\.?)?|\\d{5}[.,]\\d+");
 
+    /** Finds what every time in UTC has after its hour. It leaves all but ASCII to the parser, which normalizes it. */
+    private static final Pattern UTC_HINT = Pattern.compile("(?i)z|utc|gmt|[+-]0(?!0?[1-9])|[^ -~]");
+
     private static final Pattern SERIAL = Pattern.compile("(\\d{5}(?:[.,]\\d+)?)( UTC)?");
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/. ])(\\d{1,2})\\2(\\d{1,2})");
     private static final Pattern YEAR_LAST =
@@ -247,6 +250,11 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
     static LocalTime timeOfSerial(BigDecimal number) {
         long millis = Math.round((number.doubleValue() - number.longValue()) * DAY_MILLIS);
         return LocalTime.ofNanoOfDay(Math.min(millis, DAY_MILLIS - 1) * 1_000_000);
+    }
+
+    /** Returns false if the text gives the same date in every zone. This is much quicker than parsing it. */
+    public static boolean mayNameUtc(String written) {
+        return UTC_HINT.matcher(written).find();
     }
 
     /** Appends "UTC" to a date and time that has no time zone. Any other text is returned unchanged. */

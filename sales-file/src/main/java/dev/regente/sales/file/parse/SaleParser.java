@@ -198,7 +198,11 @@ public final class SaleParser {
                 readTextWithinLimit(SaleField.NOTE, NOTE_LIMIT),
                 line.text(),
                 details,
-                date == null ? List.of() : findOtherDates(format));
+                date == null || !mayBeInUtc() ? List.of() : findOtherDates(format));
+    }
+
+    private boolean mayBeInUtc() {
+        return columns.hasTimesInUtc() || ParsedDate.mayNameUtc(writtenDate);
     }
 
     private List<String> findOtherDates(FileFormat format) {
@@ -302,6 +306,9 @@ public final class SaleParser {
 
     /** If the current line has a time in UTC near the shop's midnight, returns the day that begins at that midnight. */
     Optional<LocalDate> findNearMidnight(FileFormat format) {
+        if (!mayBeInUtc()) {
+            return Optional.empty();
+        }
         Optional<LocalDate> later = findDayAfter(NEAR_MIDNIGHT_SECONDS, format);
         return later.equals(findDayAfter(-NEAR_MIDNIGHT_SECONDS, format)) ? Optional.empty() : later;
     }
