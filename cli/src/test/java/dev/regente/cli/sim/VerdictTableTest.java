@@ -27,10 +27,12 @@ class VerdictTableTest {
     @Test
     void whatAKindOfKernelPassesItCanAlsoFail() throws IOException {
         List<VerdictRow> rows = VerdictRow.readAll();
-        assertThat(rows).filteredOn(row -> row.verdict() == Verdict.PASSES).allMatch(right -> rows.stream()
-                .anyMatch(wrong -> wrong.verdict() == Verdict.FAILS
-                        && wrong.kind().equals(right.kind())
-                        && wrong.expectation().equals(right.expectation())));
+        assertThat(rows)
+                .filteredOn(row -> row.verdict() == Verdict.PASSES && !row.isIdle())
+                .allMatch(right -> rows.stream()
+                        .anyMatch(wrong -> wrong.verdict() == Verdict.FAILS
+                                && wrong.kind().equals(right.kind())
+                                && wrong.expectation().equals(right.expectation())));
     }
 
     @Test

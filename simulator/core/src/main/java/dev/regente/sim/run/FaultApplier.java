@@ -115,7 +115,7 @@ final class FaultApplier {
     private FaultEffect watchEffect(Fault fault, List<NodeId> nodes, String missingTarget) {
         if (fault instanceof Fault.Pause || fault instanceof Fault.Suspend) {
             return FaultEffect.hitIf(!nodes.stream().allMatch(simulation::isPaused), "its nodes were paused already");
-        } else if (fault instanceof Fault.Restore) {
+        } else if (fault instanceof Fault.Restore || fault instanceof Fault.Wipe) {
             return FaultEffect.hitIf(
                     nodes.stream().anyMatch(id -> simulation.disk(id).wasWritten()), EMPTY_DISK);
         } else if (fault instanceof Fault.FailDisk) {
@@ -303,7 +303,13 @@ final class FaultApplier {
         } else if (fault instanceof Fault.Members members && (legacy ? members.atNanos() : simulation.now()) > 0) {
             boolean differs = !new TreeSet<>(system.voters(simulation)).equals(new TreeSet<>(members.voters()));
             system.changeMembers(simulation, members.voters());
-            return FaultEffect.hitIf(differs, "these were the voters already");
+            return differs
+                    ? awaitEvent(
+                            fault,
+                            simulation.nodes(),
+                            event -> event.node() != null && findCurrentLeader().isPresent(),
+                            "there was no leader to make the change")
+                    : () -> "these were the voters already";
         } else if (fault instanceof Fault.Clog clog) {
             return endAfter(lasting, messages.startHoldingMessages(clog.links()));
         } else if (fault instanceof Fault.SlowLink slow) {
