@@ -373,6 +373,7 @@ class LauncherTest {
     @ParameterizedTest
     @CsvSource({
         "-Xmx1g, true",
+        "-XX:+PerfDisableSharedMem, true",
         "-Xshare:off, false",
         "-XX:SharedArchiveFile=own.jsa, false",
         "-XX:ArchiveClassesAtExit=own.jsa, false",
