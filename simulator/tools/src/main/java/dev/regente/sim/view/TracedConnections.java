@@ -137,7 +137,7 @@ final class TracedConnections {
         List<End> unpaired = new ArrayList<>();
         for (int peer : peers) {
             findEnd(process, last, peer).flatMap(this::findPeerEnd).ifPresent(paired::add);
-            listEnds(peer, process.node).stream()
+            listEnds(/* node= */ peer, /* peer= */ process.node).stream()
                     .filter(end -> !peerEnds.containsKey(end) && end.process().computeCorrectedTime(0) < lastNanos)
                     .filter(end -> lastNanos < end.openedNanos() && end.openedNanos() < restartNanos)
                     .findFirst()
