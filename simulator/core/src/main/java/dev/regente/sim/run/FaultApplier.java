@@ -115,7 +115,7 @@ final class FaultApplier {
     private FaultEffect watchEffect(Fault fault, List<NodeId> nodes, String missingTarget) {
         if (fault instanceof Fault.Pause || fault instanceof Fault.Suspend) {
             return FaultEffect.hitIf(!nodes.stream().allMatch(simulation::isPaused), "its nodes were paused already");
-        } else if (fault instanceof Fault.Restore || fault instanceof Fault.Wipe) {
+        } else if (fault instanceof Fault.Restore) {
             return FaultEffect.hitIf(
                     nodes.stream().anyMatch(id -> simulation.disk(id).wasWritten()), EMPTY_DISK);
         } else if (fault instanceof Fault.FailDisk) {
