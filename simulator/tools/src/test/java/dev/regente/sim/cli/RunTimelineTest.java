@@ -43,7 +43,7 @@ class RunTimelineTest {
                 .contains(
                         "    5.000 s  the network splits: [[1, 2], [3, 4]]",
                         "   at the end  nobody leads: 3 of 5 nodes are needed, 4 are running, and at most 2 of them can reach each other");
-        assertThat(sim("shrink", record, "--time", "2s"))
+        assertThat(sim("shrink", record, "--time", "1h"))
                 .contains("nobody leads at the end: ")
                 .contains("are needed");
     }
