@@ -376,8 +376,8 @@ class MeshIT extends MeshFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"closes, false", "refuses, false", "greets, false", "stays silent, true"})
-    void requestFailsOnceAndSaysWhetherTheNodeHangs(String node, boolean hangs) throws Exception {
+    @CsvSource({"closes, false, false", "refuses, false, true", "greets, false, true", "stays silent, true, false"})
+    void requestFailsOnceAndSaysWhetherTheNodeHangs(String node, boolean hangs, boolean responds) throws Exception {
         start();
         request("list");
         ScriptedPeer peer = acceptRequest("list");
@@ -394,7 +394,7 @@ class MeshIT extends MeshFixture {
         await(() -> !events.isEmpty());
         request("again");
         acceptRequest("again");
-        assertThat(events).singleElement().asString().endsWith("hangs=" + hangs + "]");
+        assertThat(events).singleElement().asString().endsWith("hangs=" + hangs + ", hasResponded=" + responds + "]");
     }
 
     @Test
