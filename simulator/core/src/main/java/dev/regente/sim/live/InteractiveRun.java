@@ -351,7 +351,10 @@ public final class InteractiveRun {
         }
         StringBuilder lines = execution.lines;
         int length = lines.length();
-        execution.trace.writeSummary(end);
+        // A challenge may forbid what its solver never tries, but its checks must run, and a leads-to must be tested.
+        List<String> required = new ArrayList<>(end.unchecked().isEmpty() ? List.of() : runs.listUnchecked());
+        scenario.expect().at(scenario.cluster().safety()).leadsTo().forEach(goal -> required.add(goal.toString()));
+        execution.trace.writeSummary(end, required);
         String last = lines.substring(length);
         lines.setLength(length);
         return last;

@@ -172,6 +172,11 @@ public final class RunTraceWriter implements Checker {
 
     /** Writes the remaining violations and the summary line. Call this method once, after the run. */
     public void writeSummary(ScenarioRun.Outcome outcome) {
+        writeSummary(outcome, List.of());
+    }
+
+    /** Also marks those lines that did nothing which are {@code required}, so that no challenge is done without them. */
+    public void writeSummary(ScenarioRun.Outcome outcome, Collection<String> required) {
         writeHeaderOnce();
         writeNewViolations(outcome.violations(), violations, false);
         writeNewViolations(outcome.findings(), findings, true);
@@ -193,7 +198,9 @@ public final class RunTraceWriter implements Checker {
             summary.with(
                     "unchecked",
                     idle.stream()
-                            .map(text -> new JsonLine().withWholeText("text", text))
+                            .map(text -> new JsonLine()
+                                    .withWholeText("text", text)
+                                    .with("required", required.contains(text) ? true : null))
                             .toList());
         }
         write(summary);

@@ -239,7 +239,8 @@ class Playground {
     const caption = this.story.findLast(each => each.time <= time);
     this.write("says", says);
     this.write("why", Captions.why(this.story, film, time));
-    this.write("tries", ExpectationWords.unchecked(film.result) || this.suggestion(nodes, leaders)); // such a challenge is never done
+    const showsUnchecked = !this.run.challenge || film.result?.unchecked?.some(each => each.required); // such a challenge is never done
+    this.write("tries", (showsUnchecked && ExpectationWords.unchecked(film.result)) || this.suggestion(nodes, leaders));
     if (caption !== this.current) {
       this.current = caption;
       this.$("story").querySelectorAll("button").forEach((button, i) => {
