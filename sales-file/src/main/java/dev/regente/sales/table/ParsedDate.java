@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
  *
  * @param dayFirst the date if the day comes before the month; null if there is no such date
  * @param monthFirst the date if the month comes first; null if there is no such date
+ * @param utcTime the time of day if these dates are still in UTC; null if no time zone can change them
  */
-public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
+public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst, LocalTime utcTime) {
     /** The order of day and month if both are numbers. */
     public enum Order {
         DAY_FIRST,
@@ -71,9 +72,6 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
     private static final Pattern UNZONED = Pattern.compile(
             "(?i).*\\d[\\sT]+\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\s*[ap]\\.?\\s?m\\.?)?|\\d{5}[.,]\\d+");
 
-    /** Finds what every time in UTC has after its hour. It leaves all but ASCII to the parser, which normalizes it. */
-    private static final Pattern UTC_HINT = Pattern.compile("(?i)z|utc|gmt|[+-]0(?!0?[1-9])|[^ -~]");
-
     private static final Pattern SERIAL = Pattern.compile("(\\d{5}(?:[.,]\\d+)?)( UTC)?");
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/. ])(\\d{1,2})\\2(\\d{1,2})");
     private static final Pattern YEAR_LAST =
@@ -87,15 +85,18 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
             Pattern.compile("([a-z]{3,10})[\\s./-]+(\\d{1,2})(?:st|nd|rd|th)?" + SEPARATOR + "(\\d{4}|\\d{2})");
     private static final Pattern NAMED_LAST = Pattern.compile("(\\d{4})[-/ ]([a-z]{3,10})[-/ ](\\d{1,2})");
 
+    public ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
+        this(dayFirst, monthFirst, null);
+    }
+
     /**
      * Parses a date. Returns empty for any other text, for dates that do not exist, and for a date without its year.
      */
     public static Optional<ParsedDate> parse(String written) {
-        return parse(written, ZoneId.systemDefault());
+        return parseAsWritten(written).map(date -> date.inZone(ZoneId.systemDefault()));
     }
 
-    /** Parses a date. If it has a time in UTC, the date is converted to the shop's time zone {@code zone}. */
-    private static Optional<ParsedDate> parse(String written, ZoneId zone) {
+    private static Optional<ParsedDate> parseAsWritten(String written) {
         String text = TextNormalizer.normalize(written).strip();
         if (text.length() > MAX_LENGTH) {
             return Optional.empty();
@@ -106,7 +107,7 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
             return parseDate(text);
         }
         Optional<ParsedDate> day = parseDate(text.substring(0, time.start()));
-        return time.group(5) == null ? day : day.map(days -> days.convertFromUtc(time, zone));
+        return time.group(5) == null ? day : day.map(days -> days.withUtcTime(time));
     }
 
     private static Optional<ParsedDate> parseDate(String text) {
@@ -189,11 +190,8 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
                         < 10;
     }
 
-    /**
-     * Returns the date in {@code zone} at the UTC time that {@code time} has matched. A time of exactly midnight is not
-     * converted, because it stands for a date without a time.
-     */
-    private ParsedDate convertFromUtc(Matcher time, ZoneId zone) {
+    /** Adds the matched time, unless it is exactly midnight, which stands for a date without a time. */
+    private ParsedDate withUtcTime(Matcher time) {
         LocalTime hour;
         try {
             int written = Integer.parseInt(time.group(1));
@@ -207,7 +205,14 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
         return hour.equals(LocalTime.MIDNIGHT)
                         && (time.group(3) == null || time.group(3).matches("[0.,]+"))
                 ? this
-                : new ParsedDate(toLocalDate(dayFirst, hour, zone), toLocalDate(monthFirst, hour, zone));
+                : new ParsedDate(dayFirst, monthFirst, hour);
+    }
+
+    /** Returns the date in {@code zone}. Only a date with a time in UTC can change. */
+    public ParsedDate inZone(ZoneId zone) {
+        return utcTime == null
+                ? this
+                : new ParsedDate(toLocalDate(dayFirst, utcTime, zone), toLocalDate(monthFirst, utcTime, zone));
     }
 
     private static LocalDate toLocalDate(LocalDate day, LocalTime hour, ZoneId zone) {
@@ -252,11 +257,6 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
         return LocalTime.ofNanoOfDay(Math.min(millis, DAY_MILLIS - 1) * 1_000_000);
     }
 
-    /** Returns false if the text gives the same date in every zone. This is much quicker than parsing it. */
-    public static boolean mayNameUtc(String written) {
-        return UTC_HINT.matcher(written).find();
-    }
-
     /** Appends "UTC" to a date and time that has no time zone. Any other text is returned unchanged. */
     public static String appendUtcIfUnzoned(String written) {
         return written.length() <= MAX_LENGTH && UNZONED.matcher(written).matches() ? written + " UTC" : written;
@@ -270,6 +270,11 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
      * @param zone the time zone of the shop, to which a time in UTC is converted
      */
     public static Optional<ParsedDate> parseCell(String written, boolean since1904, ZoneId zone) {
+        return parseCellAsWritten(written, since1904).map(date -> date.inZone(zone));
+    }
+
+    /** Like {@link #parseCell}, but leaves a time in UTC for {@link #inZone} to convert. */
+    public static Optional<ParsedDate> parseCellAsWritten(String written, boolean since1904) {
         if (written.length() > MAX_LENGTH) {
             return Optional.empty();
         }
@@ -277,8 +282,8 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
         if (serial.matches()) {
             BigDecimal number = new BigDecimal(serial.group(1).replace(',', '.'));
             String time = serial.group(2) == null ? "" : " " + timeOfSerial(number) + " UTC";
-            return isSerialDate(number) ? parse(ofSerial(number, since1904) + time, zone) : Optional.empty();
+            return isSerialDate(number) ? parseAsWritten(ofSerial(number, since1904) + time) : Optional.empty();
         }
-        return parse(written.matches("\\d{7}") ? "0" + written : written, zone);
+        return parseAsWritten(written.matches("\\d{7}") ? "0" + written : written);
     }
 }

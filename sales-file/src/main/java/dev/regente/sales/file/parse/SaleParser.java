@@ -18,12 +18,9 @@ import dev.regente.sales.table.TableFile;
 import dev.regente.sales.table.TextNormalizer;
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -35,7 +32,7 @@ import java.util.stream.Stream;
  * a valid sale. Call {@link #setLine} first; the other methods work on that line.
  */
 public final class SaleParser {
-    private static final int NEAR_MIDNIGHT_SECONDS = 3 * 3600;
+    private static final int NEAR_MIDNIGHT_HOURS = 3;
 
     private static final int PRODUCT_LIMIT = 100;
     private static final int NOTE_LIMIT = 200;
@@ -72,9 +69,6 @@ public final class SaleParser {
     private final StoreAndSellerCatalog catalog;
     private final ImportOptions options;
     private final CellValueCache<Optional<ParsedDate>> days;
-    private final CellValueCache<Optional<ParsedDate>> deviceDays;
-    private final CellValueCache<Optional<ParsedDate>> utcDays;
-    private final Map<ZoneId, CellValueCache<Optional<ParsedDate>>> daysByOffset = new HashMap<>();
     private final CellValueCache<Optional<String>> stores;
     private final CellValueCache<Optional<String>> sellers;
 
@@ -106,18 +100,12 @@ public final class SaleParser {
         kinds = new EntryClassifier(columns);
         meanings = new CellValueRules(columns, options.answers());
         currency = options.answers().skipsQuestions() ? "" : options.answers().currency();
-        days = createDateParser(options.zone());
-        deviceDays = options.deviceZone().equals(options.zone()) ? days : createDateParser(options.deviceZone());
-        utcDays = createDateParser(ZoneOffset.UTC);
+        boolean utc = columns.hasTimesInUtc();
+        days = new CellValueCache<>(text ->
+                ParsedDate.parseCellAsWritten(utc ? ParsedDate.appendUtcIfUnzoned(text) : text, file.uses1904Dates()));
         stores =
                 new CellValueCache<>(name -> catalog.findStore(options.answers().resolveStore(name)));
         sellers = new CellValueCache<>(catalog::findSeller);
-    }
-
-    private CellValueCache<Optional<ParsedDate>> createDateParser(ZoneId zone) {
-        boolean utc = columns.hasTimesInUtc();
-        return new CellValueCache<>(text ->
-                ParsedDate.parseCell(utc ? ParsedDate.appendUtcIfUnzoned(text) : text, file.uses1904Dates(), zone));
     }
 
     /** Sets the line to parse. */
@@ -145,7 +133,7 @@ public final class SaleParser {
     }
 
     public Optional<ParsedDate> parseDate(String written) {
-        return days.apply(written);
+        return days.apply(written).map(date -> date.inZone(options.zone()));
     }
 
     /**
@@ -198,19 +186,20 @@ public final class SaleParser {
                 readTextWithinLimit(SaleField.NOTE, NOTE_LIMIT),
                 line.text(),
                 details,
-                date == null || !mayBeInUtc() ? List.of() : findOtherDates(format));
-    }
-
-    private boolean mayBeInUtc() {
-        return columns.hasTimesInUtc() || ParsedDate.mayNameUtc(writtenDate);
+                date == null ? List.of() : findOtherDates(format));
     }
 
     private List<String> findOtherDates(FileFormat format) {
-        Optional<ParsedDate> inShop = parseDate(writtenDate);
-        return Stream.of(deviceDays.apply(writtenDate), utcDays.apply(writtenDate))
+        ParsedDate written = days.apply(writtenDate).orElse(null);
+        if (written == null || written.utcTime() == null) {
+            return List.of();
+        }
+        Optional<LocalDate> inShop = written.inZone(options.zone()).resolve(format.order());
+        return Stream.of(written.inZone(options.deviceZone()), written)
+                .map(other -> other.resolve(format.order()))
                 .filter(other -> !other.equals(inShop))
                 .distinct()
-                .flatMap(other -> other.flatMap(read -> read.resolve(format.order())).stream())
+                .flatMap(Optional::stream)
                 .map(LocalDate::toString)
                 .toList();
     }
@@ -306,24 +295,16 @@ public final class SaleParser {
 
     /** If the current line has a time in UTC near the shop's midnight, returns the day that begins at that midnight. */
     Optional<LocalDate> findNearMidnight(FileFormat format) {
-        if (!mayBeInUtc()) {
+        ParsedDate written = days.apply(fieldText(SaleField.DATE)).orElse(null);
+        if (written == null || written.utcTime() == null) {
             return Optional.empty();
         }
-        Optional<LocalDate> later = findDayAfter(NEAR_MIDNIGHT_SECONDS, format);
-        return later.equals(findDayAfter(-NEAR_MIDNIGHT_SECONDS, format)) ? Optional.empty() : later;
-    }
-
-    /** Returns the shop's day this many seconds after the line's time. Only a time in UTC is moved. */
-    private Optional<LocalDate> findDayAfter(int seconds, FileFormat format) {
-        String written = fieldText(SaleField.DATE);
-        return parseDate(written)
-                .flatMap(read -> read.resolve(format.order()))
-                .map(day -> day.atStartOfDay(options.zone()).getOffset().getTotalSeconds() + seconds)
-                .filter(offset -> Math.abs(offset) <= ZoneOffset.MAX.getTotalSeconds())
-                .flatMap(offset -> daysByOffset
-                        .computeIfAbsent(ZoneOffset.ofTotalSeconds(offset), this::createDateParser)
-                        .apply(written))
-                .flatMap(read -> read.resolve(format.order()));
+        return written.resolve(format.order())
+                .map(day ->
+                        day.atTime(written.utcTime()).atOffset(ZoneOffset.UTC).atZoneSameInstant(options.zone()))
+                .map(time -> time.toLocalDateTime().plusHours(NEAR_MIDNIGHT_HOURS))
+                .filter(later -> later.getHour() < 2 * NEAR_MIDNIGHT_HOURS)
+                .map(LocalDate::from);
     }
 
     private static InvalidLineException createSkippedError() {
