@@ -286,6 +286,9 @@ final class SalesFileScanner<E extends Exception> {
             return;
         }
         reportNoteOnce("order", line);
+        if (item.spansMidnight()) {
+            reportNoteOnce("order-midnight", line);
+        }
         Long left = format.orders().get(item.first());
         boolean isCause = left != null && left == OrderLineMerger.UNCLEAR && item.fault() != null;
         if (ambiguityDetector != null) {

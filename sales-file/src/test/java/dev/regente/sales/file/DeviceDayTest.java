@@ -147,6 +147,21 @@ class DeviceDayTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"14T02:50, false", "14T03:30, true"})
+    void orderThatJoinsTwoDaysHasANote(String secondTime, boolean hasNote) throws IOException {
+        List<Line> lines = tickets("14T02:30", secondTime).stream()
+                .map(line -> new Line("7", line.time(), 25))
+                .toList();
+        ImportOptions options =
+                new ImportOptions(null, null, null, "centro", null, SHOP, SHOP, Map.of(), ImportAnswers.NONE);
+
+        Upload upload = Upload.check(ImportedSales.write(Form.TEXT, lines, "Order total", "Order"), options);
+
+        assertThat(upload.summary().notes().contains(new FileSummary.Note("order-midnight", List.of(3))))
+                .isEqualTo(hasNote);
+    }
+
+    @ParameterizedTest
     @CsvSource({"America/Sao_Paulo, 2025-07-13", "UTC, 2025-07-14"})
     void voidedImportOfAnEarlierReleaseIsRecordedAgainInFullAndOnce(ZoneId secondZone, String lateDay)
             throws IOException {

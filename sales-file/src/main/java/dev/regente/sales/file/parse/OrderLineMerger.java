@@ -53,8 +53,10 @@ public final class OrderLineMerger {
      * @param fault why this line would not be imported on its own, or null
      * @param isGuess true if it is uncertain whether this line repeats the order total or is another item with the same
      *     amount
+     * @param spansMidnight true if this line has another day than its order
      */
-    public record Item(int first, Table.Line whole, InvalidLineException fault, boolean isGuess) {}
+    public record Item(
+            int first, Table.Line whole, InvalidLineException fault, boolean isGuess, boolean spansMidnight) {}
 
     /** The state of an order that has a refund, a cancellation or an error on some line. Amounts are in cents. */
     private static final class Order {
@@ -158,14 +160,13 @@ public final class OrderLineMerger {
         boolean lacksAmount = parser.fieldText(SaleField.AMOUNT).isEmpty();
         Table.Line whole = hasNumberAbove ? inheritCells(line) : line;
         parser.setLine(whole);
-        Item item = assignLineToOrder(whole, number, dateAbove, lacksAmount);
+        Item item = assignLineToOrder(whole, number, parser.buildGroupKey(format, dateAbove), lacksAmount);
         parser.setLine(line);
         return item;
     }
 
     /** Returns the store, till and day of the current line. An order that spans midnight has the day of its first line. */
-    private String buildGroupKeyOfOrder(String number, long total, LocalDate dateAbove) {
-        String key = parser.buildGroupKey(format, dateAbove);
+    private String buildGroupKeyOfOrder(String number, long total, String key) {
         Optional<LocalDate> midnight = parser.findNearMidnight(format);
         if (midnight.isEmpty()) {
             return key;
@@ -191,10 +192,10 @@ public final class OrderLineMerger {
         return new Table.Line(line.number(), cells, line.text(), line.fault());
     }
 
-    private Item assignLineToOrder(Table.Line line, String number, LocalDate dateAbove, boolean lacksAmount) {
+    private Item assignLineToOrder(Table.Line line, String number, String groupOfLine, boolean lacksAmount) {
         long total = AmountParser.toCents(
                 columns.parseAmount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO));
-        String storeAndDay = buildGroupKeyOfOrder(number, total, dateAbove);
+        String storeAndDay = buildGroupKeyOfOrder(number, total, groupOfLine);
         String place = number + '\n' + storeAndDay;
         InvalidLineException fault = null;
         long remaining = total;
@@ -220,7 +221,7 @@ public final class OrderLineMerger {
         } else if (followsHead && (mergesRepeats || lacksAmount)) {
             first = encodeLine(firstLineOfOrder);
         } else if (followsHead && suspectsRepeats) {
-            return new Item(firstLineOfOrder.number(), line, fault, true);
+            return new Item(firstLineOfOrder.number(), line, fault, true, !storeAndDay.equals(groupOfLine));
         }
         if (!followsHead || first / 2 == line.number()) {
             if (firstLineOfOrder != null && firstLines == null) {
@@ -234,7 +235,7 @@ public final class OrderLineMerger {
         if (!isReturn) {
             updateOrder(line, first, total, refund, fault);
         }
-        return new Item((int) (first / 2), line, fault, false);
+        return new Item((int) (first / 2), line, fault, false, !storeAndDay.equals(groupOfLine));
     }
 
     /**
