@@ -389,6 +389,15 @@ class LauncherTest {
                 .isEqualTo(isUsed);
     }
 
+    @ParameterizedTest
+    @CsvSource({"-Xlog:gc:file=gc.log", "-verbose:gc", "-XX:VMOptionsFile=options"})
+    @DisabledOnOs(OS.WINDOWS)
+    void beforeJava25TheCacheStaysBesideALogOrAFileOfOptions(String options) throws Exception {
+        Files.createFile(Files.createDirectories(home.resolve(".regente")).resolve("node-21.jsa"));
+        Map<String, String> environment = Map.of("JAVA_HOME", fakeJdk("21").toString(), "JAVA_TOOL_OPTIONS", options);
+        assertThat(run(home, environment, "./regente", "node").out()).contains("-XX:SharedArchiveFile=");
+    }
+
     @Test
     @Tag("slow")
     @EnabledOnOs(OS.LINUX)
