@@ -18,6 +18,7 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -97,7 +98,11 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
         try {
             return HandlerWatchdog.callUncheckedWithTimeLimit(() -> judge.runTest(test, 1));
         } catch (HandlerWatchdog.HandlerTimeoutException e) {
-            return new LabTestRunner.Verdict(test, 0, 1, e.getMessage());
+            // The simulator sees only the wrapper around the student's class.
+            String wrapper = ShortTimerDetector.class.getName() + "\\S*";
+            String reason = e.getMessage()
+                    .replaceFirst(wrapper, Matcher.quoteReplacement(judge.lab().kernel()));
+            return new LabTestRunner.Verdict(test, 0, 1, reason);
         }
     }
 

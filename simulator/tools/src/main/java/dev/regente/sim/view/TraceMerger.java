@@ -292,7 +292,7 @@ public final class TraceMerger {
                         .put("at", process.events.get(last).path("at").asLong() + afterLast)
                         .put("node", process.node)
                         .put("kind", "crashed")
-                        .put("what", "its trace ends")
+                        .put("what", "reaches the end of its trace")
                         .put("unobserved", process.isLabNode() && noticed.isEmpty())
                         .put("role", "down"));
             }

@@ -59,7 +59,7 @@ const Words = {
     [/ (\S+) and (\S+) both lead\b/, " $1 e $2 lideram os dois"], [/ at (\d\S*) s\b/, " em $1 s"], [/must always hold/, "deve valer sempre"], [/outside the assumptions/, "fora das hipóteses"],
     [/not a failure;/, "não é uma falha;"], [/this algorithm or safety level does not guarantee the property/, "este algoritmo ou nível de garantia não assegura a propriedade"],
     [/(\S+) from (n\d+) to (n\d+) was lost/, "$1 de $2 a $3 se perdeu"], [/^nothing runs there/, "nada roda ali"], [/^it runs under the id of another/, "ele roda com o número de outro"],
-    [/^stops$/, "para"], [/^its trace ends/, "chega ao fim do rastro"], [/^the link is cut/, "o enlace está cortado"], [/^damaged: the checksum does not fit/, "danificada: a soma de verificação não confere"],
+    [/^stops$/, "para"], [/^(its trace ends|reaches the end of its trace)/, "chega ao fim do rastro"], [/^the link is cut/, "o enlace está cortado"], [/^damaged: the checksum does not fit/, "danificada: a soma de verificação não confere"],
   ],
   world(text) {
     if (Words.language !== "pt") return text;
