@@ -81,7 +81,8 @@ final class OtherClusters {
     private void holdIfLargerClusterReports() {
         List<NodeReport> claims = peers.findAll(peer -> mayHold(peer)
                 && own.voters().isPartOf(peer.voters())
-                && peer.voters().contains(peer.node()));
+                && peer.voters().contains(peer.node())
+                && !answersAbandonedPlan(peer.node()));
         for (NodeReport claim : claims) {
             List<NodeId> fellows = claims.stream()
                     .filter(other -> other.lineage().equals(claim.lineage()))
@@ -91,6 +92,13 @@ final class OtherClusters {
                 holders.add(claim.node());
             }
         }
+    }
+
+    /** One outside node can make a new node ask that node's whole cluster, although no other member lists it. */
+    private boolean answersAbandonedPlan(NodeId id) {
+        return peers.isLatestAnAnswer(id)
+                && !own.voters().contains(id)
+                && !settings.listAddresses().containsKey(id);
     }
 
     /** A voter that this node has dropped holds nobody: it stops when it reads this node's answer. */

@@ -126,6 +126,10 @@ final class PeerReports {
         return apart.contains(peer);
     }
 
+    boolean isLatestAnAnswer(NodeId peer) {
+        return answers.containsKey(peer) && answers.get(peer).equals(reports.get(peer));
+    }
+
     /** Returns whether the peer was asked, and seems not to run. */
     boolean isAbsent(NodeId peer) {
         return absent.contains(peer) && !connected.contains(peer);

@@ -207,6 +207,20 @@ class FoundingSimulationTest {
         }
     }
 
+    /** The outside node reports once a second, and the new node starts at each moment around such a report. */
+    @Test
+    @Tag("slow")
+    void oneOutsideNodeHoldsNoJoiningNode() {
+        List<Integer> two = List.of(1, 2);
+        for (int moment = 0; moment < 30; moment++) {
+            EditedCluster cluster = found(Kind.WITH_LOG, ONE, moment);
+            new RandomOperator(cluster, moment).startSecondCluster();
+            cluster.run((940 + 4L * moment) * MILLI);
+            two.forEach(machine -> cluster.start(machine, two, false));
+            assertReady(cluster, two);
+        }
+    }
+
     @Test
     @Tag("slow")
     void promisesHoldUnderRandomEditsAndFaults() {
@@ -233,6 +247,7 @@ class FoundingSimulationTest {
         "new nodes must not adopt the members of a dropped voter, RESTORED, 347",
         "a node that has joined the dropped voters is dropped too, RESTORED, 371",
         "a replacement before any vote raises no alarm, DISKLESS, 430",
+        "answers to an abandoned plan hold no node, PLAIN, 66384113",
         "voters that never joined first need the previous peers, FIXED_ATTACHMENT, 72"
     })
     void runThatHasFoundADefect(String story, Kind kind, long seed) {

@@ -66,7 +66,7 @@ final class RandomOperator {
     }
 
     /** One node of a larger cluster gets the addresses of the cluster under test. */
-    private void startSecondCluster() {
+    void startSecondCluster() {
         cluster.reached.add("second cluster");
         SECOND_CLUSTER.forEach(machine -> cluster.start(machine, SECOND_CLUSTER, false));
         cluster.run(2 * SECOND);
