@@ -98,4 +98,17 @@ class FaultMatrixTest {
         assertThat(outcome.violations()).isEmpty();
         assertThat(outcome.findings().toString()).contains("one-leader-at-a-time", "clock-bound");
     }
+
+    @Test
+    void invitationThatReturnsToItsSenderIsIgnored() {
+        String text = """
+                until: 14s
+                cluster: { algorithm: invitation, safety: classic, nodes: 2 }
+                network: { latency: { uniform: [1ms, 20ms] }, straggle: 10% }
+                """;
+        ScenarioRun.Outcome outcome = new ScenarioRun(ScenarioYaml.read("matrix", text))
+                .run(Choices.unrecorded(66383908), List.of(), MOST_EVENTS);
+
+        assertThat(outcome.violations()).isEmpty();
+    }
 }

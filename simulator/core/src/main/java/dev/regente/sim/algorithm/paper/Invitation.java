@@ -303,7 +303,8 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
     }
 
     private void onInvitationReceived(Message invitation) {
-        if (status != Status.NORMAL) {
+        // A coordinator forwards a late invitation to its members, and its sender may have become one of them.
+        if (status != Status.NORMAL || self.equals(invitation.node())) {
             ignored("message", invitation);
             return;
         }
