@@ -322,14 +322,17 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         long voting =
                 fellows.stream().filter(peer -> voters.contains(peer.node())).count()
                         + (voters.contains(settings.self()) ? 1 : 0);
+        // Restored nodes never take a lineage over (F7), and changed members are not the founders.
+        boolean areFounders = voting >= voters.quorum()
+                && !own.hasChangedMembers()
+                && fellows.stream().noneMatch(peer -> peer.isRestored() || peer.hasChangedMembers());
+        // Without a lineage, this node may also have accepted a connection from another cluster.
         return fellows.stream()
+                .filter(peer -> listPeers().containsKey(peer.node()))
                 .map(NodeReport::lineage)
                 .filter(lineage -> !lineage.isUnknown())
                 .findFirst()
-                .orElse(
-                        !own.hasChangedMembers() && voting >= voters.quorum()
-                                ? Lineage.foundedBy(voters)
-                                : Lineage.UNKNOWN);
+                .orElse(areFounders ? Lineage.foundedBy(voters) : Lineage.UNKNOWN);
     }
 
     private Plan choosePlan() {

@@ -47,9 +47,11 @@ record Planner(FoundingSettings settings, FoundingRecord stored, PeerReports pee
             boolean mayFound = !settings.foundsOnlyWithAll() && !lineage.differsFrom(Lineage.foundedBy(own));
             return new Plan(own, lineage, mayFound ? Basis.OWN : Basis.SEEN);
         }
-        Optional<NodeReport> other = peers.find(peer -> peer.isRunning() && hasVotersBesideSelf(peer))
+        Optional<NodeReport> other = peers.find(
+                        peer -> peer.isRunning() && hasVotersBesideSelf(peer) && !isOutsider(peer))
                 .or(() -> peers.find(peer -> peer.stage() == Stage.EDITED && isConfigured(peer)))
-                .or(() -> peers.find(peer -> peer.stage() == Stage.EDITED && hasVotersBesideSelf(peer)));
+                .or(() -> peers.find(
+                        peer -> peer.stage() == Stage.EDITED && hasVotersBesideSelf(peer) && !isOutsider(peer)));
         if (other.isPresent()) {
             return new Plan(other.get().voters(), other.get().lineage(), Basis.SEEN);
         }
@@ -97,6 +99,17 @@ record Planner(FoundingSettings settings, FoundingRecord stored, PeerReports pee
     /** An observer of this node's lost disk is no cluster: this node would be its only voter. */
     private boolean hasVotersBesideSelf(NodeReport peer) {
         return peer.voters().ids().stream().anyMatch(id -> !id.equals(settings.self()));
+    }
+
+    /** Returns whether the settings lack this peer, and list a member of another cluster that this node can join. */
+    private boolean isOutsider(NodeReport peer) {
+        return !settings.voters().contains(peer.node())
+                && peers.find(listed -> settings.voters().contains(listed.node())
+                                && (listed.isRunning() || listed.stage() == Stage.EDITED)
+                                && hasVotersBesideSelf(listed)
+                                && peer.ranAs().differsFrom(listed.ranAs())
+                                && !peer.ranAs().descendsFrom(listed.ranAs()))
+                        .isPresent();
     }
 
     // --- a former member (F3)

@@ -24,7 +24,7 @@ import java.util.Set;
 final class FoundingInvariants {
     /** The known ways to break the promises. */
     enum Exemption {
-        /** New nodes have founded a second cluster, because no member that they list has answered. */
+        /** New nodes have founded or joined a second cluster, because no member that they list has answered. */
         FOUNDED_APART,
         /** Voters that force-alone has dropped have elected a leader before they reached the forced node. */
         DROPPED_VOTERS_LED
@@ -150,14 +150,15 @@ final class FoundingInvariants {
 
     private void checkFounding(EditedNode founder) {
         if (exemptions.isEmpty() && cluster.kind != Kind.DISKLESS) {
+            // A node that follows the second cluster's leader founds nothing, so foundsOnlyWithAll does not stop it.
+            boolean awaitsAll =
+                    cluster.foundsOnlyWithAll && founder.links.values().stream().allMatch(EditedNode::isUnderTest);
             for (NodeId listed : founder.settings.voters().ids()) {
                 EditedNode other = cluster.running.get(listed.number());
                 boolean isMember = members.containsKey(cluster.disks.get(listed.number()));
                 boolean couldAnswer =
                         other != null && Math.max(other.memberSince, cluster.calmSince) < cluster.now - 3 * SECOND;
-                cluster.check(
-                        !isMember || !(couldAnswer || cluster.foundsOnlyWithAll),
-                        "nothing is founded beside a listed member");
+                cluster.check(!isMember || !(couldAnswer || awaitsAll), "nothing is founded beside a listed member");
             }
         }
         exempt(Exemption.FOUNDED_APART);

@@ -248,6 +248,13 @@ class FoundingSimulationTest {
         "a node that has joined the dropped voters is dropped too, RESTORED, 371",
         "a replacement before any vote raises no alarm, DISKLESS, 430",
         "answers to an abandoned plan hold no node, PLAIN, 66384113",
+        "a node of a restored cluster takes no outside node's lineage, RESTORED, 66383986",
+        "a new node prefers a listed member to an outside node, NAMED_ELECTIONS, 66384466",
+        "a new node prefers a listed member to an outside leader, NAMED_ELECTIONS, 66385658",
+        "nodes that join a restored cluster invent no lineages, RESTORED, 66384044",
+        "a new disk of a restored cluster is dropped like the others, RESTORED, 66384128",
+        "dropped voters that have replaced their list must rejoin empty, NAMED_ELECTIONS, 66383908",
+        "a majority that was left behind needs a forced replacement, FIXED_ATTACHMENT, 66383948",
         "voters that never joined first need the previous peers, FIXED_ATTACHMENT, 72"
     })
     void runThatHasFoundADefect(String story, Kind kind, long seed) {

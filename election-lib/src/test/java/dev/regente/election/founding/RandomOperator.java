@@ -210,19 +210,43 @@ final class RandomOperator {
     private void followAdviceOnDisk(EditedNode node) {
         Hold hold = node.plan().hold();
         if (hold == Hold.DROPPED
+                || holdsForcedNodeWithLaterVoters(node)
                 || (hold == Hold.LEFT_BEHIND
                         && (cluster.kind == Kind.FIXED_ATTACHMENT || cluster.reached.contains("force")))) {
             cluster.reached.add("advice: rejoin empty");
             cluster.wipe(node.machine);
-        } else if (node.listElections().stream()
-                        .map(each -> each.findObstacle())
-                        .anyMatch(obstacle -> obstacle != null && obstacle.cause() == NonVoting.Cause.UNKNOWN)
-                && cluster.wiped.contains(node.machine)) {
-            cluster.reached.add("advice: replace");
-            cluster.note("replace " + node.machine);
-            node.ask(new ElectionAsk.Replace(false));
-            cluster.run(SECOND);
+        } else if (hasObstacle(node, NonVoting.Cause.UNKNOWN) && cluster.wiped.contains(node.machine)) {
+            replace(node, false);
+        } else if (hasObstacle(node, NonVoting.Cause.REPLACES_WITH_OTHERS_LOST)) {
+            replace(node, true);
         }
+    }
+
+    /** A forced node cannot recognise a list that the dropped voters have chosen later, so its log asks the operator. */
+    private boolean holdsForcedNodeWithLaterVoters(EditedNode node) {
+        Lineage lineage = node.plan().lineage();
+        return lineage.steps().size() > 1
+                && !lineage.isForced()
+                && cluster.nodes().stream()
+                        .map(EditedNode::plan)
+                        .anyMatch(held -> held.hold() == Hold.OTHER_CLUSTER
+                                && held.concerned().contains(node.id)
+                                && held.lineage().isForced()
+                                && !held.lineage().descendsFrom(lineage));
+    }
+
+    private static boolean hasObstacle(EditedNode node, NonVoting.Cause cause) {
+        return node.listElections().stream()
+                .map(each -> each.findObstacle())
+                .anyMatch(obstacle -> obstacle != null && obstacle.cause() == cause);
+    }
+
+    private void replace(EditedNode node, boolean isForced) {
+        String command = isForced ? "replace --force" : "replace";
+        cluster.reached.add("advice: " + command);
+        cluster.note(command + " " + node.machine);
+        node.ask(new ElectionAsk.Replace(isForced));
+        cluster.run(SECOND);
     }
 
     /** Runs the commands for a list that lags behind the members, and returns whether all are ready then. */
