@@ -151,8 +151,10 @@ final class FoundingInvariants {
     private void checkFounding(EditedNode founder) {
         if (exemptions.isEmpty() && cluster.kind != Kind.DISKLESS) {
             // A node that follows the second cluster's leader founds nothing, so foundsOnlyWithAll does not stop it.
-            boolean awaitsAll =
-                    cluster.foundsOnlyWithAll && founder.links.values().stream().allMatch(EditedNode::isUnderTest);
+            boolean followsOutsider = founder.links.values().stream()
+                    .anyMatch(peer -> !peer.isUnderTest()
+                            && founder.listElections().stream().anyMatch(each -> peer.id.equals(each.leader())));
+            boolean awaitsAll = cluster.foundsOnlyWithAll && !followsOutsider;
             for (NodeId listed : founder.settings.voters().ids()) {
                 EditedNode other = cluster.running.get(listed.number());
                 boolean isMember = members.containsKey(cluster.disks.get(listed.number()));
