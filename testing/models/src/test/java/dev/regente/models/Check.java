@@ -1,6 +1,7 @@
 package dev.regente.models;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /**
  * One run of TLC: a line of {@code docs/spec/runs.txt}, so that the manual can only show what TLC says.
@@ -26,6 +28,22 @@ record Check(String model, List<String> removed, List<String> constants, String 
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(Check::parse)
                 .toList();
+    }
+
+    static List<Check> longRunsOf(String model) throws IOException {
+        return all().stream()
+                .filter(check -> check.isLong && check.model.equals(model))
+                .toList();
+    }
+
+    /** Returns the line of {@code runs.txt} which says that the long runs of a model have passed as they are now. */
+    static String formatPassedLine(String model) throws IOException {
+        String input = Files.readString(SPEC.resolve(model + ".tla"))
+                + Files.readString(SPEC.resolve(model + ".cfg"))
+                + longRunsOf(model);
+        CRC32 checksum = new CRC32();
+        checksum.update(input.replace("\r", "").getBytes(StandardCharsets.UTF_8));
+        return "# passed: " + model + " " + Long.toHexString(checksum.getValue());
     }
 
     private static Check parse(String row) {

@@ -49,4 +49,18 @@ class ChecksTest {
                 .isSubsetOf(removed);
         assertThat(removed).as("no misspelt name").allMatch(name -> text.contains("M(\"" + name + "\")"));
     }
+
+    /** The message leaves the checksum out, because only the runs themselves may supply it. */
+    @ParameterizedTest
+    @MethodSource("models")
+    void modelHasNotChangedSinceItsLongRuns(String model) throws IOException {
+        boolean isCurrent = Check.longRunsOf(model).isEmpty()
+                || Files.readAllLines(Check.SPEC.resolve("runs.txt")).contains(Check.formatPassedLine(model));
+        assertThat(isCurrent)
+                .withFailMessage(
+                        "%1$s has changed since its long runs. Run mvn -pl testing/models -am test -Dtest=ModelsIT"
+                                + " -Dregente.long=true -Dregente.models=%1$s, and copy its line \"# passed\" to docs/spec/runs.txt",
+                        model)
+                .isTrue();
+    }
 }
