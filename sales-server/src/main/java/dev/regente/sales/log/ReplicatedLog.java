@@ -228,14 +228,16 @@ public class ReplicatedLog extends AbstractSalesLog {
     }
 
     /**
-     * Returns whether the election may not have admitted this node yet. If the election is stalled or halted, its state
+     * Returns whether the election may not have admitted this node yet. If the election is stalled or does not run, its state
      * is unknown and the result is true. That is the safe choice, because sales can be lost if a node with a new data
      * directory votes too early.
      */
     static boolean mayStillAwaitAdmission(Explanation state) {
-        return state.key().equals(Explanation.DOES_NOT_ANSWER)
-                || state.key().equals(Explanation.HALTED)
-                || state.detail(Explanation.NON_VOTING).isPresent();
+        return switch (state.key()) {
+            case Explanation.NOT_STARTED, Explanation.STOPPED, Explanation.HALTED -> true;
+            case Explanation.DOES_NOT_ANSWER, Explanation.CALLBACK_STUCK, Explanation.TASK_STUCK -> true;
+            default -> state.detail(Explanation.NON_VOTING).isPresent();
+        };
     }
 
     // ---- callers

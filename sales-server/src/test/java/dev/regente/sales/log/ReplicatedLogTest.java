@@ -387,10 +387,8 @@ class ReplicatedLogTest {
         assertThat(ReplicatedLog.mayStillAwaitAdmission(
                         Explanation.of("no-leader").with("mute", "replaces a lost disk")))
                 .isTrue();
-        assertThat(ReplicatedLog.mayStillAwaitAdmission(Explanation.of("does-not-answer")))
-                .isTrue();
-        assertThat(ReplicatedLog.mayStillAwaitAdmission(Explanation.of("halted")))
-                .isTrue();
+        assertThat(List.of("does-not-answer", "halted", "not-started", "stopped", "callback-stuck", "task-stuck"))
+                .allMatch(key -> ReplicatedLog.mayStillAwaitAdmission(Explanation.of(key)));
         assertThat(ReplicatedLog.mayStillAwaitAdmission(
                         Explanation.of("follows").with("leader", "n3")))
                 .isFalse();
