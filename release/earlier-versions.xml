@@ -68,6 +68,7 @@
       <relocate from="@{from}" version="0.8.0-SNAPSHOT"/>
       <relocate-release from="@{from}" version="0.8.0"/>
       <relocate from="@{from}" version="0.9.0-SNAPSHOT"/>
+      <relocate-release from="@{from}" version="0.9.0"/>
       <!-- release/make adds each release and its SNAPSHOT here -->
     </sequential>
   </macrodef>
