@@ -83,7 +83,8 @@ public record PaperAlgorithm(
             // A kernel may refuse settings that it does not know.
             cluster = scenario.cluster()
                     .withSetting(LibrarySettings.LEGACY_CHECKS, null)
-                    .withSetting(LibrarySettings.LEGACY_0_8, null);
+                    .withSetting(LibrarySettings.LEGACY_0_8, null)
+                    .withSetting(LibrarySettings.LEGACY_0_9, null);
             nodes = ring
                     ? cluster.ids().stream()
                             .filter(id -> !cluster.down().contains(id))

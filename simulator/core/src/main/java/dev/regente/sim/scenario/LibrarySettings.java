@@ -17,8 +17,11 @@ public final class LibrarySettings {
     /** With {@code true}, kernels, faults and checks behave as up to release 0.8, so that a recording replays unchanged. */
     public static final String LEGACY_0_8 = "legacy-0-8";
 
+    /** Like {@link #LEGACY_0_8}, for release 0.9. */
+    public static final String LEGACY_0_9 = "legacy-0-9";
+
     /** The names of all entries. */
-    public static final Set<String> NAMES = Set.of(SESSIONS, UNLIMITED_COPIES, LEGACY_CHECKS, LEGACY_0_8);
+    public static final Set<String> NAMES = Set.of(SESSIONS, UNLIMITED_COPIES, LEGACY_CHECKS, LEGACY_0_8, LEGACY_0_9);
 
     private LibrarySettings() {}
 
@@ -34,6 +37,11 @@ public final class LibrarySettings {
     /** Returns whether faults and checks behave as up to release 0.8, which {@link #LEGACY_CHECKS} implies. */
     public static boolean hasLegacyVerdicts(Scenario.Cluster cluster) {
         return isOn(cluster, LEGACY_0_8) || isOn(cluster, LEGACY_CHECKS);
+    }
+
+    /** Returns whether kernels, faults and checks lack the corrections of release 0.10. */
+    public static boolean predatesRelease010(Scenario.Cluster cluster) {
+        return isOn(cluster, LEGACY_0_9) || isOn(cluster, LEGACY_0_8);
     }
 
     /** Returns the time after the last fault within which the library's nodes must agree on a leader. */

@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
  * stays valid as long as its steps are possible.
  *
  * <pre>
- * regente explore 3 0.9.0
+ * regente explore 4 0.10.0
  * system chang-roberts-tla
  * bounds nodes=3
  * violation one-leader-at-a-time: ...
@@ -37,7 +37,7 @@ import java.util.function.BiConsumer;
  * @param violation the name of the violated property, followed by a colon and the details
  * @param begin the index of the initial state, from 0
  * @param steps the description of each step
- * @param format the version of the file format, from 1 to 3; see {@link #applyFormatDefaults}
+ * @param format the version of the file format, from 1 to 4; see {@link #applyFormatDefaults}
  */
 public record CounterexampleFile(
         String system,
@@ -48,7 +48,7 @@ public record CounterexampleFile(
         List<String> steps,
         int format) {
     private static final String NAME = "regente explore ";
-    private static final int NEWEST = 3;
+    private static final int NEWEST = 4;
     private static final long MAX_BYTES = 8_000_000;
     private static final int MAX_SHOWN = 10;
 
@@ -67,13 +67,14 @@ public record CounterexampleFile(
     /**
      * Returns the given scenario, adjusted to behave as it did in the release that wrote this file. For format 1, this
      * turns off the delays by which nodes start elections in order of rank. Formats 1 and 2 imply {@link
-     * LibrarySettings#LEGACY_0_8}.
+     * LibrarySettings#LEGACY_0_8}, and format 3 implies {@link LibrarySettings#LEGACY_0_9}.
      */
     public Scenario applyFormatDefaults(Scenario written) {
-        if (format > 2) {
+        if (format == NEWEST) {
             return written;
         }
-        Scenario.Cluster cluster = written.cluster().withSetting(LibrarySettings.LEGACY_0_8, "true");
+        String release = format == 3 ? LibrarySettings.LEGACY_0_9 : LibrarySettings.LEGACY_0_8;
+        Scenario.Cluster cluster = written.cluster().withSetting(release, "true");
         return written.with(format == 1 ? cluster.withStagger(false) : cluster);
     }
 
@@ -219,7 +220,10 @@ public record CounterexampleFile(
     /** Parses the result of {@link #toText}. */
     public static CounterexampleFile parse(String text) {
         KeyedLineReader lines = new KeyedLineReader(text.lines().toList());
-        int format = lines.nextLineStartsWith(NAME + 1) ? 1 : lines.nextLineStartsWith(NAME + 2) ? 2 : NEWEST;
+        int format = 1;
+        while (format < NEWEST && !lines.nextLineStartsWith(NAME + format)) {
+            format++;
+        }
         lines.readValue(NAME + format);
         boolean own = lines.nextLineStartsWith("scenario");
         List<String> scenario = own ? lines.readLines(lines.readNumber("scenario")) : List.of();

@@ -34,7 +34,12 @@ class ReleasedRunsTest {
                 "0.6/ring-5",
                 "0.8/message-faults",
                 "0.8/repairs",
-                "0.8/slow-link"
+                "0.8/slow-link",
+                "0.9/late-starter-and-lost-disk",
+                "0.9/lease-outlives-two-changes",
+                "0.9/notice-for-the-old-disk",
+                "0.9/restore-after-growth",
+                "0.9/restore-answers-before-members"
             })
     void recordedRunReplays(String name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
