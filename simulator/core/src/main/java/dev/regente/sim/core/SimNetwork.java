@@ -34,6 +34,9 @@ final class SimNetwork {
     private final List<Held> held = new ArrayList<>();
     Interceptor interceptor;
     FailureDetector detector = FailureDetector.CONNECTIONS;
+    /** Whether the oracle reports a crash only to the nodes that have heard of the process, as up to release 0.9. */
+    boolean hasLegacyOracle;
+
     private Object lastMessage;
     private long lastHash;
     private long lastNumber;
@@ -324,7 +327,14 @@ final class SimNetwork {
                 own.connectedTo = 0;
             }
             SimLink link = peer.links.find(ended);
-            if (link == null || !peer.up || link.connectedTo != ended.incarnation) {
+            if (link == null || !peer.up) {
+                continue;
+            }
+            if (link.connectedTo == 0 && detector.oracle() && !hasLegacyOracle) {
+                // The peer's HINT_UP is still queued, and will be dropped. The oracle reports the crash all the same.
+                link.connectedTo = ended.incarnation;
+            }
+            if (link.connectedTo != ended.incarnation) {
                 continue;
             }
             if (detector.oracle() || (!silent && canDeliver(ended, peer))) {

@@ -90,6 +90,12 @@ public final class Simulation implements World {
         return this;
     }
 
+    /** Makes an oracle miss a crash that closely follows a start, so that a recording up to release 0.9 replays unchanged. */
+    public Simulation withLegacyOracle() {
+        engine.links.hasLegacyOracle = true;
+        return this;
+    }
+
     /**
      * Limits the number of events. A run that reaches the limit is assumed to be endless, and is reported as a
      * violation.

@@ -388,6 +388,9 @@ public final class ScenarioRun {
             if (!hashed) {
                 simulation.withoutFingerprint();
             }
+            if (LibrarySettings.predatesRelease010(scenario.cluster())) {
+                simulation.withLegacyOracle();
+            }
             systemRun.settle(simulation);
             view.startsWith(scenario.cluster().ids(), scenario.cluster().down());
             if (scenario.warmUpNanos() > 0) {

@@ -3,9 +3,13 @@ package dev.regente.sim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
+import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.scenario.Detector;
 import dev.regente.sim.scenario.Fault;
@@ -13,11 +17,16 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.Target;
 import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Oracles as failure detectors in place of timeouts, used by Bully and the ring. */
 class DetectorTest {
@@ -88,7 +97,7 @@ class DetectorTest {
             Scenario scenario = classic("bully", Detector.eventuallyPerfect(8 * SECOND), seed)
                     .until(30 * SECOND)
                     .withFaults(List.of(new Fault.Crash(20 * SECOND, Target.of(NodeId.of(5)), true, 0)));
-            new ScenarioRun(scenario).run(dev.regente.sim.core.Choices.seeded(seed), line -> {
+            new ScenarioRun(scenario).run(Choices.seeded(seed), line -> {
                 if (line.contains(" link down ")) {
                     wrong.add(line.strip());
                 }
@@ -112,6 +121,41 @@ class DetectorTest {
                 "x",
                 "{ until: 5s, cluster: { algorithm: bully, safety: classic, nodes: 5, down: [4, 5], detector: perfect } }");
         assertThat(new ScenarioRun(scenario).run().report()).containsEntry("finalLeader", 3);
+    }
+
+    /** Connections open within 5 ms of a start, and the detector must not depend on them. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            { at: 0s, crash: 1 }                                                      | 1
+            { at: 0s, crash: 3 }                                                      | 3
+            { at: 2ms, crash: 5 }                                                     | 5
+            { at: 1s, crash: 4, for: 1s }, { at: 2000010us, crash: 5 }                | 5
+            { at: 1s, crash: 5, for: 1s }, { at: 2000010us, crash: 5 }                | 5
+            { at: 1s, crash: 5, for: 1ms }, { at: 1001010us, crash: 5, silent: true } | 5
+            """)
+    void everyNodeLearnsOfACrashRightAfterAStart(String faults, int crashed) {
+        for (String algorithm : List.of("bully", "ring")) {
+            Scenario scenario = ScenarioYaml.read(
+                    "x",
+                    "{ until: 12s, cluster: { algorithm: %s, safety: classic, nodes: 5, detector: perfect }, faults: [%s] }"
+                            .formatted(algorithm, faults));
+            for (int seed : Seeds.of(3, 100)) {
+                Set<NodeId> informed = new TreeSet<>();
+                Checker watch = (occurrence, world) -> {
+                    if (occurrence.kind() == Occurrence.Kind.STARTED) {
+                        informed.remove(occurrence.node());
+                    } else if (occurrence.event() instanceof Event.LinkDown<?> down
+                            && down.peer().number() == crashed
+                            && world.now() <= scenario.lastFaultNanos() + SECOND / 2) {
+                        informed.add(occurrence.node());
+                    }
+                };
+                ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run(Choices.seeded(seed), List.of(watch));
+
+                assertThat(informed).as("seed %d", seed).hasSize(4);
+                assertThat(outcome.report().get("finalLeader")).as("seed %d", seed).isNotNull();
+            }
+        }
     }
 
     @Test

@@ -35,6 +35,7 @@ class ReleasedRunsTest {
                 "0.8/message-faults",
                 "0.8/repairs",
                 "0.8/slow-link",
+                "0.9/detector-misses-crash",
                 "0.9/late-starter-and-lost-disk",
                 "0.9/lease-outlives-two-changes",
                 "0.9/notice-for-the-old-disk",
