@@ -451,6 +451,32 @@ class FoundingIT {
         assertThat(tokens).doesNotHaveDuplicates();
     }
 
+    /** Node 1 leaves the busy election closed after the edit, so only the term floor tells the new voters of its tokens. */
+    @Test
+    void newVotersElectAboveTheHighestTermOfAllNamedElections() throws Exception {
+        start(Fixed.NAMED_ELECTIONS, 1, peers(1));
+        awaitReady(1);
+        for (int term = 1; term <= 3; term++) {
+            try (Election busy = openBusyElection(1)) {
+                await(busy::isLeader, busy::explain);
+            }
+        }
+        stopAll();
+        for (int id = 1; id <= 3; id++) {
+            start(Fixed.NAMED_ELECTIONS, id, peers(1, 2, 3));
+        }
+        awaitReady(1, 2, 3);
+
+        Election busy = openBusyElection(2);
+        openBusyElection(3);
+        await(() -> busy.leadership().leader().isPresent(), busy::explain);
+        assertThat(busy.leadership().term()).isGreaterThan(3);
+    }
+
+    private Election openBusyElection(int id) {
+        return ((ElectionNode) running.get(id)).election("busy").open();
+    }
+
     @Test
     void disklessNodesGrowByARollingRestart() throws Exception {
         start(Fixed.NO_DATA_DIRECTORY, 1, peers(1));
