@@ -211,7 +211,16 @@ class ReleasedDataIT {
 
     /** Three voters were founded or restored together, have grown from one, or have replaced two at a full stop. */
     @ParameterizedTest
-    @CsvSource({"0.7, three, 1", "0.7, grown, 2", "0.7, named, 2", "0.8, three, 1", "0.8, named, 1", "0.8, restored, 1"
+    @CsvSource({
+        "0.7, three, 1",
+        "0.7, grown, 2",
+        "0.7, named, 2",
+        "0.8, three, 1",
+        "0.8, named, 1",
+        "0.8, restored, 1",
+        "0.9, three, 1",
+        "0.9, named, 1",
+        "0.9, restored, 1"
     })
     void storedVotersAreRead(String release, String story, long lastToken) throws Exception {
         unpack(release);
@@ -253,9 +262,10 @@ class ReleasedDataIT {
     }
 
     /** Three voters were stopped, and node 1 was forced to go on alone. */
-    @Test
-    void forcedDirectoryLeadsAlone() throws Exception {
-        unpack("0.8");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.8", "0.9"})
+    void forcedDirectoryLeadsAlone(String release) throws Exception {
+        unpack(release);
         Election forced = startOrders("forced", 1, LoopbackPorts.peers(3));
         await(forced::isLeader, forced::explain);
         assertThat(forced.leadership().term()).isGreaterThan(1_000_001);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 
-/** Node 2 runs this build, and each other node another release of the library, from 0.1.0 to 0.6.0. Each of them leads in turn. */
+/** Node 2 runs this build, and each other node an earlier release of the library. Each of them leads in turn. */
 class ReleasedNodeIT {
     @TempDir
     Path dir;
@@ -36,7 +36,7 @@ class ReleasedNodeIT {
     }
 
     private void eachNodeLeadsInTurn(Path key) throws Exception {
-        String peers = LoopbackPorts.peers(9);
+        String peers = LoopbackPorts.peers(10);
         try (URLClassLoader first = release("0.1");
                 URLClassLoader second = release("0.2");
                 URLClassLoader third = release("0.3");
@@ -44,7 +44,8 @@ class ReleasedNodeIT {
                 URLClassLoader fifth = release("0.5");
                 URLClassLoader sixth = release("0.6");
                 URLClassLoader seventh = release("0.7");
-                URLClassLoader eighth = release("0.8")) {
+                URLClassLoader eighth = release("0.8");
+                URLClassLoader ninth = release("0.9")) {
             List<Class<?>> versions = List.of(
                     first.loadClass(ReleasedNode.class.getName()),
                     ReleasedNode.class,
@@ -54,7 +55,8 @@ class ReleasedNodeIT {
                     fifth.loadClass(ReleasedNode.class.getName()),
                     sixth.loadClass(ReleasedNode.class.getName()),
                     seventh.loadClass(ReleasedNode.class.getName()),
-                    eighth.loadClass(ReleasedNode.class.getName()));
+                    eighth.loadClass(ReleasedNode.class.getName()),
+                    ninth.loadClass(ReleasedNode.class.getName()));
             assertThat(versions).doesNotHaveDuplicates();
             try {
                 for (int id = 1; id <= versions.size(); id++) {
@@ -62,7 +64,7 @@ class ReleasedNodeIT {
                             .getConstructor(int.class, String.class, Path.class, Path.class)
                             .newInstance(id, peers, dir.resolve("n" + id), key));
                 }
-                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2, 7, 2, 8, 2, 9, 2}) {
+                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2, 7, 2, 8, 2, 9, 2, 10, 2}) {
                     lead(next);
                 }
             } finally {

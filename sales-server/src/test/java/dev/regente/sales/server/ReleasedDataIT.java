@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
@@ -181,9 +182,10 @@ class ReleasedDataIT {
     }
 
     /** One node of three had recorded 10 sales beside the 9 samples, was killed, and was forced to go on alone. */
-    @Test
-    void forcedNodeServesAlone() throws Exception {
-        unpack("0.8");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.8", "0.9"})
+    void forcedNodeServesAlone(String release) throws Exception {
+        unpack(release);
         try (SalesNode node = start("forced", 1, FreePorts.peers(3))) {
             assertThat(node.database().read(SalesView::queryLastSequenceNumber)).isEqualTo(19);
             assertThat(node.log().status().token()).isGreaterThan(1_000_000);
@@ -191,9 +193,10 @@ class ReleasedDataIT {
     }
 
     /** Three nodes were restored with 19 sales. Nodes 2 and 3 have recorded 5 more, and node 1 has never run. */
-    @Test
-    void restoredClusterContinuesAndTakesItsLateNode() throws Exception {
-        unpack("0.8");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.8", "0.9"})
+    void restoredClusterContinuesAndTakesItsLateNode(String release) throws Exception {
+        unpack(release);
         try (TestCluster cluster = new TestCluster(
                 dir.resolve("restored"), 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--cluster=sales"))) {
             for (int id = 1; id <= 3; id++) {
@@ -206,6 +209,15 @@ class ReleasedDataIT {
             cluster.record("new");
             await(() -> cluster.node(1).database().read(SalesView::queryLastSequenceNumber) == 25);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.8", "0.9"})
+    void backupIsRestoredWithItsSales(String release) throws Exception {
+        unpack(release);
+        String[] restore = {"restore", "--from", dir + "/backup.db", "--data", dir + "/new", "--id", "1"};
+        assertThat(new CommandLine(new ServerCommand()).execute(restore)).isZero();
+        assertThat(DatabaseCopier.countSales(dir.resolve("new/sales.db"))).isEqualTo(19);
     }
 
     @Test
