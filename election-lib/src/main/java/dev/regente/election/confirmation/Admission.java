@@ -236,6 +236,17 @@ final class Admission {
         }
     }
 
+    /**
+     * Repeats the requests of a replacement after this node has adopted a newer member list. That list may name further
+     * voters. And if this node had no vote until now, it has stopped repeating its requests.
+     */
+    void askAgainAfterChange() {
+        boolean hasBegun = replacing && voter.termRecord().disk().replacing();
+        if (isNonVoting() && hasBegun && node.enforces(Rule.ASK_AGAIN_AFTER_CHANGE)) {
+            resendRequests();
+        }
+    }
+
     private void scheduleRetry() {
         if (isNonVoting()) {
             node.startTimer(RETRY, node.settings().timeoutNanos());
@@ -408,7 +419,11 @@ final class Admission {
         if (answer.toBoot() != node.boot()) {
             return;
         }
-        if (answer.reason().equals(ReplaceRefused.RETURNED) && node.hasVote() && (isAdmitted() || !replacing)) {
+        // The notice names no disk. If its sender knows another one under this id, it was meant for that disk.
+        boolean isForOtherDisk = knowAnotherDisk.contains(from) && node.enforces(Rule.NOTICE_ONLY_FOR_KNOWN_DISK);
+        if (answer.reason().equals(ReplaceRefused.RETURNED)
+                && node.hasVote()
+                && (isAdmitted() || !(replacing || isForOtherDisk))) {
             handleRestoredDisk(from);
         } else if (replacing) {
             node.explain("replace-refused", "by", from, "reason", answer.reason());
@@ -490,15 +505,30 @@ final class Admission {
         }
         if (replacing && (knowsEveryTerm() || (forced && accepted.size() + 1 >= node.quorum()))) {
             replacing = false;
-            // If no other voter has answered, nobody knows in which terms this node has voted. Skip so many terms that
-            // all of those are left behind.
-            long alone = isRestoredFromCopy() && accepted.isEmpty() ? voter.promisedTerm() + TermRecord.Disk.LEAP : 0;
-            long highestPromise = accepted.values().stream().reduce(alone, Math::max);
+            long highestPromise = computeHighestForgottenTerm();
             knowAnotherDisk.clear();
             voter.admitWithVotesAboveTerm(
                     highestPromise, Math.max(longestLeaseNanos, node.settings().barrierNanos()));
             announceAdmission(highestPromise);
         }
+    }
+
+    /**
+     * Returns the highest term that a node may have won with a vote of the lost or outdated disk. If the answers do not
+     * show that term, skips so many terms that it is left behind.
+     */
+    private long computeHighestForgottenTerm() {
+        long answered = accepted.values().stream().reduce(0L, Math::max);
+        Configuration members = voter.termRecord().configuration();
+        if (members == null || !node.enforces(Rule.ABOVE_TERMS_OF_OTHER_LISTS)) {
+            return isRestoredFromCopy() && accepted.isEmpty() ? voter.promisedTerm() + TermRecord.Disk.LEAP : answered;
+        }
+        // The voters before and after the present ones may have won terms too. Only a majority of the present voters is
+        // sure to include a node of each of their majorities, and one of two voters is no majority.
+        if (node.otherVoters().stream().filter(accepted::containsKey).count() >= node.quorum()) {
+            return answered;
+        }
+        return Math.max(answered, Math.max(voter.promisedTerm(), members.term())) + TermRecord.Disk.LEAP;
     }
 
     /**

@@ -263,6 +263,33 @@ final class Leader {
         if (!isSendingHeartbeats() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED)) {
             return false;
         }
+        long granted = computeGrantedNanos();
+        if (granted <= 0) {
+            return false;
+        }
+        long until = node.now() + granted;
+        if (token != leadTerm) {
+            activateLeadTerm(until, findLeaseThatEndsAt(until));
+            return true;
+        }
+        // Never extend an expired lease: the application may have seen it expire, and LEAD_END is about to fire.
+        boolean isOver = isLeaseExpired() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED);
+        if (until - leadEndNanos > 0 && !isOver) {
+            extendLease(until, findLeaseThatEndsAt(until));
+        }
+        return false;
+    }
+
+    /**
+     * Returns whether a majority of the present voters has granted what remains of the lease (rule R14). After a change
+     * of voters, the end of the lease may rest on a majority of the earlier voters alone.
+     */
+    boolean isLeaseGrantedByPresentVoters() {
+        return computeGrantedNanos() >= leadEndNanos - node.now();
+    }
+
+    /** Returns how much longer the acknowledgements of a majority last; not positive if there is no such majority. */
+    private long computeGrantedNanos() {
         long now = node.now();
         long ownLease = leaseDurationNanos();
         // Compare remaining times instead of timestamps, so that an overflow of the clock does no harm.
@@ -274,24 +301,10 @@ final class Leader {
             }
         }
         if (counted < node.quorum()) {
-            return false;
+            return 0;
         }
         Arrays.sort(remaining, 0, counted);
-        int position = node.enforces(Rule.QTH_NEWEST_STAMP) ? node.quorum() : 1;
-        long until = now + remaining[counted - position];
-        if (until - now <= 0) {
-            return false;
-        }
-        if (token != leadTerm) {
-            activateLeadTerm(until, findLeaseThatEndsAt(until));
-            return true;
-        }
-        // Never extend an expired lease: the application may have seen it expire, and LEAD_END is about to fire.
-        boolean isOver = isLeaseExpired() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED);
-        if (until - leadEndNanos > 0 && !isOver) {
-            extendLease(until, findLeaseThatEndsAt(until));
-        }
-        return false;
+        return remaining[counted - (node.enforces(Rule.QTH_NEWEST_STAMP) ? node.quorum() : 1)];
     }
 
     /** Returns the whole length of the acknowledged lease that ends at {@code until}. */

@@ -72,9 +72,14 @@ final class MembershipHistoryCheck {
         this.voter = voter;
         this.peers = peers;
         this.roles = roles;
-        // The conclusions of this class are valid only if all parts of rule R14 are enforced.
-        this.isEnforced = node.enforces(Rule.MEMBERS_DESCEND)
-                && Stream.of(Rule.values()).filter(rule -> rule.number() == 14).allMatch(node::enforces);
+        // The conclusions of this class are valid only if the parts of rule R14 that order the lists are enforced.
+        this.isEnforced = Stream.of(
+                        Rule.MEMBERS_DESCEND,
+                        Rule.ONE_VOTER_AT_A_TIME,
+                        Rule.MEMBERS_STORED_BEFORE_CHANGE,
+                        Rule.MEMBERS_TAKE_TERM,
+                        Rule.NO_VOTE_FOR_OLDER_MEMBERS)
+                .allMatch(node::enforces);
     }
 
     /** Records that this node has begun a new cluster from a backup. */

@@ -77,13 +77,17 @@ final class PeerMessages {
         Body body = message.body();
         if (body instanceof NewMembers news) {
             if (historyCheck.mayAdopt(from, message)) {
+                boolean isNewer = roles.members.shouldAdopt(news.members());
                 roles.changeMembers(news.members());
+                if (isNewer) {
+                    admission.askAgainAfterChange();
+                }
                 admission.onMembersChanged();
             }
             return;
         }
         int newer = message.configuration().compareTo(roles.members.configurationId());
-        exchangeMembersIfDifferent(from, newer);
+        exchangeMembersIfDifferent(from, newer, body);
         if (!node.roster().contains(from) || from.equals(node.self())) {
             node.explain("ignored-unknown-node", "from", from);
             return;
@@ -136,7 +140,10 @@ final class PeerMessages {
             if (body instanceof HeartbeatAck ack) {
                 roles.members.recordAck(from, ack.term(), message.configuration());
             }
-            if (newer >= 0 || !refuseIfOlderConfiguration(from, message.boot(), body)) {
+            if (newer > 0 && body instanceof ReplaceAccepted && node.enforces(Rule.ABOVE_TERMS_OF_OTHER_LISTS)) {
+                // The sender may know of voters that this node has not asked. It is asked again after the adoption.
+                node.explain("ignored-message", "type", body.type(), "from", from);
+            } else if (newer >= 0 || !refuseIfOlderConfiguration(from, message.boot(), body)) {
                 dispatchByType(from, message);
             }
         }
@@ -150,10 +157,13 @@ final class PeerMessages {
      *
      * @param newer positive if the peer's configuration is newer than this node's, negative if it is older, otherwise 0
      */
-    private void exchangeMembersIfDifferent(NodeId from, int newer) {
+    private void exchangeMembersIfDifferent(NodeId from, int newer, Body body) {
+        // A peer that refuses this process would refuse the greeting too, and so on for ever. It has already sent its
+        // configuration in return for the refused message.
+        boolean isRefusal = body instanceof ReplaceRefused && node.enforces(Rule.NO_GREETING_AFTER_REFUSAL);
         if (newer < 0) {
             roles.members.sendConfiguration(from);
-        } else if (newer > 0 && !roles.leader.isSendingHeartbeats()) {
+        } else if (newer > 0 && !isRefusal && !roles.leader.isSendingHeartbeats()) {
             admission.answerGreeting(from);
         }
     }

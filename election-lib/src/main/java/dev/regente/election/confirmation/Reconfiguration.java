@@ -284,6 +284,13 @@ final class Reconfiguration {
         if (!TermRecordLimits.hasRoomFor(voter.termRecord(), changed)) {
             return "too-large";
         }
+        // Each majority of the next voters overlaps those of the present voters, but perhaps not those of earlier ones.
+        if (node.settings().isLeased()
+                && node.enforces(Rule.LEASE_GRANTED_BEFORE_CHANGE)
+                && !changed.voters().equals(voters)
+                && !leader.isLeaseGrantedByPresentVoters()) {
+            return "lease-of-earlier-voters";
+        }
         install(changed);
         return null;
     }

@@ -2,9 +2,12 @@ package dev.regente.election.members;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.Log;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class AutomaticMemberChanges {
     private static final Log LOG = Log.of("dev.regente.election.Election");
     private static final long MAX_PAUSE_SECONDS = 30;
+    private static final int MAX_LOGGED_STEPS = 32;
 
     private final NodeId self;
     private final MemberClient.Transport transport;
@@ -53,9 +57,15 @@ public final class AutomaticMemberChanges {
                 ? "join the cluster"
                 : "remove node " + change.id().number() + ", which the settings no longer list";
         String logged = "";
+        Set<String> steps = new HashSet<>();
+        Consumer<String> logStepOnce = step -> {
+            if (steps.size() < MAX_LOGGED_STEPS && steps.add(step)) {
+                LOG.info("Node {} is waiting to {}: {}", self.number(), purpose, step);
+            }
+        };
         try {
             for (long pause = 1; ; pause = Math.min(2 * pause, MAX_PAUSE_SECONDS)) {
-                MemberAnswer answer = client.change(change, step -> {});
+                MemberAnswer answer = client.change(change, logStepOnce);
                 if (!(answer instanceof MemberAnswer.Refused refused)) {
                     return;
                 }

@@ -369,6 +369,9 @@ public final class MemberService {
             return reason.substring("not-heard ".length()) + " must connect first";
         } else if (reason.startsWith("not-stored-by ")) {
             return "waiting for a majority of the voters to store the current list of members";
+        } else if (reason.equals("lease-of-earlier-voters")) {
+            return "a majority of the current voters must first grant what remains of the leader's lease; if their"
+                    + " lease is shorter than the leader's, that can take as long as the difference";
         } else {
             return reason.equals("does-not-lead") ? "the leader has just changed" : reason.replace('-', ' ');
         }

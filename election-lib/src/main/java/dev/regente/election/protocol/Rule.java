@@ -104,6 +104,17 @@ public enum Rule {
      * R13: a node that notices that a peer has forgotten a vote stops counting that peer's votes, and informs the peer.
      */
     PEERS_REMEMBER(13),
+    /**
+     * R13: a restored or replaced disk votes in no term that an earlier or a later list of voters may have won. It counts
+     * no answer that names a newer list, and skips a million terms if the answers do not come from a majority.
+     */
+    ABOVE_TERMS_OF_OTHER_LISTS(13),
+    /** R13: a restored or replaced disk that waits for its admission asks the voters again when the members change. */
+    ASK_AGAIN_AFTER_CHANGE(13),
+    /** R13: an empty disk ignores the notice of a restore if the sender knows another disk under this node's id. */
+    NOTICE_ONLY_FOR_KNOWN_DISK(13),
+    /** R13: a node that is refused does not greet the sender in return, because that would be refused again. */
+    NO_GREETING_AFTER_REFUSAL(13),
     /** R14: a change adds or removes one voter at most, so that each old majority shares a voter with each new one. */
     ONE_VOTER_AT_A_TIME(14),
     /**
@@ -111,6 +122,11 @@ public enum Rule {
      * list in the leader's current term.
      */
     MEMBERS_STORED_BEFORE_CHANGE(14),
+    /**
+     * R14: at the level {@code leased}, before a change of voters, a majority of the present voters has granted what
+     * remains of the leader's lease.
+     */
+    LEASE_GRANTED_BEFORE_CHANGE(14),
     /** R14: a new leader stores the member list again with its own term. */
     MEMBERS_TAKE_TERM(14),
     /** R14: a voter gives no vote to a candidate that has an older member list. */

@@ -15,6 +15,7 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.election.ElectionChecks;
 import dev.regente.sim.election.ElectionProgram;
 import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.Evidence;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.SystemRun;
@@ -141,6 +142,11 @@ record ElectionWithServerSystem(
             @Override
             public boolean wasOnlyVoter(NodeId node) {
                 return election.wasOnlyVoter(node);
+            }
+
+            @Override
+            public void watchAssumptions(Simulation simulation, Assumptions assumptions) {
+                election.watchAssumptions(simulation, assumptions);
             }
 
             @Override

@@ -21,6 +21,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
+import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.Evidence;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.SystemRun;
@@ -75,9 +76,7 @@ final class ElectionLibrarySystemRun implements SystemRun {
         if (!hasRegister) {
             rules.addAll(ElectionSystem.parseDisabledRules(cluster, Rule.class));
         }
-        if (LibrarySettings.isOn(cluster, LibrarySettings.LEGACY_0_8)) {
-            rules.add(Rule.PRE_VOTE_ONLY_IF_VOTING);
-        }
+        rules.addAll(LaterRules.of(cluster));
         this.operator =
                 new MembershipOperator(scenario, rules.contains(Rule.ONE_VOTER_AT_A_TIME), (leader, next) -> true);
         this.hasFixedMembers = !scenario.changesMembers();
@@ -166,8 +165,8 @@ final class ElectionLibrarySystemRun implements SystemRun {
                 new ElectionChecks(leased),
                 disableOnMembershipChange(new LeaderWithinBoundCheck(disturbances, bound)),
                 disableOnMembershipChange(new FollowedWithinBoundCheck(disturbances, bound)),
-                disableOnMembershipChange(
-                        new StabilityChecks(disturbances, grace, bound, messagesArriveInTime(), leased)));
+                disableOnMembershipChange(new StabilityChecks(
+                        disturbances, grace, bound, messagesArriveInTime(), leased, new LateMessages(scenario))));
     }
 
     /**
@@ -243,7 +242,15 @@ final class ElectionLibrarySystemRun implements SystemRun {
 
     @Override
     public boolean wasOnlyVoter(NodeId node) {
-        return operator.wasOnlyVoter(node);
+        // DiskAssumptions is more exact, because it reads what the disk holds.
+        return LibrarySettings.predatesRelease010(cluster) && operator.wasOnlyVoter(node);
+    }
+
+    @Override
+    public void watchAssumptions(Simulation simulation, Assumptions assumptions) {
+        if (changesMembers() && !LibrarySettings.predatesRelease010(cluster)) {
+            simulation.watch(new DiskAssumptions(scenario.firstVoters(), operator::wasOnlyVoter, assumptions));
+        }
     }
 
     @Override

@@ -33,8 +33,8 @@ import java.util.TreeSet;
  * on how long the run lasts.
  * <li>{@code leader-changes-bounded}: the number of leader changes stays below such a limit too.
  * <li>{@code undisturbed-lead} (only at the safety level {@code leased}): once {@code boundNanos} has passed without a
- * disturbance, a leader keeps its leadership. The only exception is a transfer to the preferred leader (the node with
- * the highest priority, then the highest id) after that node has come back.
+ * disturbance, a leader keeps its leadership. The exceptions are a transfer to the preferred leader (the node with
+ * the highest priority, then the highest id) after that node has come back, and a lease whose renewals were all late.
  * </ul>
  *
  * <p>The last three properties are checked only if the network delivers messages in time.
@@ -56,6 +56,7 @@ public final class StabilityChecks implements Checker {
     private final long boundNanos;
     private final boolean timely;
     private final boolean leased;
+    private final LateMessages late;
 
     /**
      * Maps a node and one of its peers to the last time at which the peer was able to answer that node. The value is
@@ -80,7 +81,14 @@ public final class StabilityChecks implements Checker {
      * @param timely whether messages arrive within the configured times; if not, elections may fail for no reason, and
      *     only {@code no-votes-when-cut-off} is checked
      */
-    StabilityChecks(DisturbanceTracker disturbances, long graceNanos, long boundNanos, boolean timely, boolean leased) {
+    StabilityChecks(
+            DisturbanceTracker disturbances,
+            long graceNanos,
+            long boundNanos,
+            boolean timely,
+            boolean leased,
+            LateMessages late) {
+        this.late = late;
         this.disturbances = disturbances;
         this.graceNanos = graceNanos;
         this.boundNanos = boundNanos;
@@ -119,6 +127,7 @@ public final class StabilityChecks implements Checker {
                 || !(world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel)) {
             return;
         }
+        late.record(occurrence);
         checkTerm(node, kernel.termRecord().promisedTerm(), world);
         if (occurrence.event() instanceof Event.Received<?> received
                 && received.message() instanceof ElectionMessage message
@@ -216,7 +225,8 @@ public final class StabilityChecks implements Checker {
         if (timely
                 && leased
                 && revoked.reason() != Reason.HANDED_OFF
-                && world.now() - disturbances.lastDisturbanceNanos() > boundNanos) {
+                && world.now() - disturbances.lastDisturbanceNanos() > boundNanos
+                && !(revoked.reason() == Reason.QUORUM_LOST && late.mayHaveEndedLease(node, world.now()))) {
             world.violation(
                     PropertyType.UNDISTURBED_LEAD.key(), node, "lost " + revoked.token() + ": " + revoked.reason());
         }

@@ -408,6 +408,7 @@ public final class ScenarioRun {
                     : null;
             expectations.watchDeadlines(simulation);
             simulation.watch(view).watch(failOver).watch(propositions).watch(assumptions);
+            systemRun.watchAssumptions(simulation, assumptions);
             majorityLeader = new MajorityLeaderMetrics(scenario, systemRun, view, scheduledFaults::lastFaultStartNanos);
             simulation.watch(majorityLeader);
             simulation.judge(createJudge());

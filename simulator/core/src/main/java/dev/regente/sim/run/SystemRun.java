@@ -5,6 +5,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
+import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.Evidence;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.Assumption;
@@ -119,6 +120,9 @@ public interface SystemRun {
     default List<NodeId> voters(World world) {
         return world.nodes();
     }
+
+    /** Adds checkers that mark the assumptions which only this system can see to be broken. Called before the run. */
+    default void watchAssumptions(Simulation simulation, Assumptions assumptions) {}
 
     /** Returns whether the given node was the only voter before a change of the member list. */
     default boolean wasOnlyVoter(NodeId node) {

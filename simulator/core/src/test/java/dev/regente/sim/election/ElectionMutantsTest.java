@@ -3,6 +3,8 @@ package dev.regente.sim.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.protocol.Rule;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +71,8 @@ class ElectionMutantsTest {
         removed.add(Rule.DAMPED_RETURN);
         // NonVotingNodeTest has this one, which shows only after minutes.
         removed.add(Rule.PRE_VOTE_ONLY_IF_VOTING);
+        // CombinedFeaturesTest has a scenario for each of these.
+        removed.addAll(LaterRules.of(Scenario.Cluster.DEFAULT.withSetting(LibrarySettings.LEGACY_0_9, "true")));
         assertThat(removed).containsExactlyInAnyOrder(Rule.values());
         assertThat(Arrays.stream(Rule.values()).mapToInt(Rule::number).distinct())
                 .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15);

@@ -26,10 +26,10 @@ import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.election.ElectionGuarantees;
+import dev.regente.sim.election.LaterRules;
 import dev.regente.sim.election.MembershipOperator;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Comparator;
 import java.util.List;
@@ -87,9 +87,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
                 .withTransferConsent(true)
                 .withStagger(scenario.cluster().staggers());
-        Set<Rule> removed = LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_0_8)
-                ? Set.of(Rule.PRE_VOTE_ONLY_IF_VOTING)
-                : Set.of();
+        Set<Rule> removed = LaterRules.of(scenario.cluster());
         Application application = createApplication().savingNoticesIf(!world.hasFingerprint());
         if (applied.isEmpty() && backups.containsKey(node)) {
             application.advanceToSnapshot(backups.get(node));
