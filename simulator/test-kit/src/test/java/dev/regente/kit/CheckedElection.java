@@ -4,17 +4,28 @@ import dev.regente.election.protocol.Rule;
 import dev.regente.election.wire.ElectionCodec;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
-/** The library's election without these rules, checked by its guarantees and by the checks of single nodes. */
-record CheckedElection(Set<Rule> removed) implements SystemUnderTest {
+/**
+ * The library's election without these rules, checked by its guarantees and by the checks of single nodes.
+ *
+ * @param more creates further checkers for each run, which may also act as operators
+ */
+record CheckedElection(Set<Rule> removed, Supplier<List<Checker>> more) implements SystemUnderTest {
+
+    CheckedElection(Set<Rule> removed) {
+        this(removed, List::of);
+    }
 
     @Override
     public String name() {
@@ -31,16 +42,27 @@ record CheckedElection(Set<Rule> removed) implements SystemUnderTest {
         SystemRun election =
                 new ElectionSystem(removed).withCodec(new ElectionCodec()).open(scenario);
         List<Checker> checkers = new ArrayList<>(election.checkers());
+        checkers.addAll(more.get());
         if (!scenario.changesMembers()) { // the simulated operator repeats its request every few milliseconds
             checkers.add(new MessageBound(scenario));
         }
         checkers.add(new ProgressChecks(scenario));
-        // Nobody can tell a single voter what its lost disk had promised.
-        if (election.changesMembers() && scenario.firstVoters().size() > 1) {
-            checkers.add(new VoterChecks(scenario));
+        VoterChecks voters = new VoterChecks(scenario);
+        if (election.changesMembers()) {
+            checkers.add(new AnswerChains(scenario));
+            checkers.add(voters);
         }
-        InvocationHandler withCheckers = (proxy, method, arguments) ->
-                method.getName().equals("checkers") ? checkers : method.invoke(election, arguments);
+        InvocationHandler withCheckers = (proxy, method, arguments) -> {
+            if (method.getName().equals("watchAssumptions")) {
+                voters.assume((Assumptions) arguments[1]);
+            }
+            try {
+                return method.getName().equals("checkers") ? checkers : method.invoke(election, arguments);
+            } catch (InvocationTargetException e) {
+                // The shrinker drops a smaller scenario that the election refuses, and so must see the refusal.
+                throw e.getCause();
+            }
+        };
         return (SystemRun) Proxy.newProxyInstance(
                 SystemRun.class.getClassLoader(), new Class<?>[] {SystemRun.class}, withCheckers);
     }

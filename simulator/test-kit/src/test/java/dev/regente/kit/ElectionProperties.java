@@ -18,9 +18,11 @@ class ElectionProperties {
             .safety("leased", "leased", "tokens")
             .faults(FaultKind.values());
 
+    static final FaultScenarios BULLY_AND_RING = SCENARIOS.sessions().leaseChanges();
+
     @Provide
     Arbitrary<FaultScenario> bullyAndRing() {
-        return SCENARIOS.sessions().leaseChanges();
+        return BULLY_AND_RING;
     }
 
     @Provide

@@ -7,6 +7,7 @@ import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
 
 /**
  * Checks {@code messages-are-bounded}: whatever fails, n nodes send at most 60 n² messages within one timeout. A classic ring
@@ -21,6 +22,11 @@ final class MessageBound implements Checker {
         int nodes = scenario.cluster().ids().size();
         this.timeoutNanos = scenario.cluster().timeoutNanos();
         this.bound = 60L * nodes * nodes * (LibrarySettings.usesClassicRing(scenario.cluster()) ? nodes : 1);
+    }
+
+    @Override
+    public Set<String> checkedProperties() {
+        return Set.of("messages-are-bounded");
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Lap;
 import dev.regente.election.protocol.ElectionMessage.Nominate;
+import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
@@ -14,6 +15,7 @@ import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.Scenario;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks that each single node does its part for an election. A node that waits for ever is seldom missed, because
@@ -34,6 +36,11 @@ final class ProgressChecks implements Checker {
 
     ProgressChecks(Scenario scenario) {
         this.hasFixedMembers = !scenario.changesMembers();
+    }
+
+    @Override
+    public Set<String> checkedProperties() {
+        return Set.of("no-endless-wait", "new-lap-goes-on");
     }
 
     @Override
@@ -59,12 +66,14 @@ final class ProgressChecks implements Checker {
         Route route = new Route(lap.id().initiator(), o.node());
         boolean isFirstAfterRestart = lap.id().boot() > boots.getOrDefault(route, Integer.MAX_VALUE);
         boots.merge(route, lap.id().boot(), Math::max);
-        boolean isForwarded =
-                o.sent().stream().anyMatch(sent -> ((ElectionMessage) sent.message()).body() instanceof Nominate);
+        // A superseded sender is refused each time, but the explanation is given only once.
+        boolean isForwardedOrRefused = o.sent().stream()
+                .map(sent -> ((ElectionMessage) sent.message()).body())
+                .anyMatch(body -> body instanceof Nominate || body instanceof ReplaceRefused);
         if (lap instanceof Nominate
                 && isFirstAfterRestart
                 && !route.initiator().equals(o.node())
-                && !isForwarded
+                && !isForwardedOrRefused
                 && o.explanations().isEmpty()) {
             world.violation("new-lap-goes-on", o.node(), "drops " + lap.id() + " without a reason");
         }

@@ -1,13 +1,17 @@
 package dev.regente.kit;
 
 import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Scenario;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +27,7 @@ import java.util.Set;
  *   <li>{@code vote-is-durable}: a vote, also a candidate's own, is on disk before it is sent.
  *   <li>{@code one-vote-per-term}: a node votes in growing terms, and for one candidate in each, whatever happens to its disk.
  *   <li>{@code lease-is-respected}: a voter supports no other node during a lease that it has granted, unless its leader has released it.
- *   <li>{@code lost-disk-is-silent}: a node that has supported a leader does so with no other disk, since no operator replaces it here.
+ *   <li>{@code lost-disk-is-silent}: a node that has supported a leader does so with no other disk, until an operator replaces it.
  * </ul>
  */
 final class VoterChecks implements Checker {
@@ -38,10 +42,12 @@ final class VoterChecks implements Checker {
     private final long restartLeaseNanos;
     private final boolean hasFixedMembers;
     private final Map<NodeId, Vote> votes = new HashMap<>();
+    private final Map<NodeId, Vote> acknowledged = new HashMap<>();
     private final Map<NodeId, Lease> leases = new HashMap<>();
     private final Map<Heartbeat, Long> arrivals = new HashMap<>();
     private final Set<Vote> released = new HashSet<>();
     private final Map<NodeId, Long> disks = new HashMap<>();
+    private Assumptions assumptions;
 
     VoterChecks(Scenario scenario) {
         this.hasFixedMembers = !scenario.changesMembers();
@@ -55,8 +61,32 @@ final class VoterChecks implements Checker {
         return cluster.safety().equals("leased") ? changed.times().ownLeaseNanos() : 0;
     }
 
+    /** Makes a failure a mere finding once the run has broken what the guarantees assume of the disks. */
+    void assume(Assumptions ofRun) {
+        assumptions = ofRun;
+    }
+
+    @Override
+    public Set<String> checkedProperties() {
+        return Set.of("vote-is-durable", "one-vote-per-term", "lease-is-respected", "lost-disk-is-silent");
+    }
+
+    private void report(World world, String property, NodeId node, String detail) {
+        String broken = assumptions.describeFirstBroken(Set.of(Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS));
+        if (broken == null) {
+            world.violation(property, node, detail);
+        } else {
+            world.finding(property, node, detail + " (outside the assumptions: " + broken + ")");
+        }
+    }
+
     @Override
     public void after(Occurrence o, World world) {
+        if (o.kind() == Occurrence.Kind.DISK && o.detail().matches("(loses its disk|disk returns).*")) {
+            forgetVoteThatCannotCount(o.node(), world);
+        } else if (o.event() instanceof Event.Asked<?> asked && asked.ask() instanceof ElectionAsk.Replace) {
+            disks.remove(o.node());
+        }
         if (o.message() instanceof ElectionMessage message
                 && message.body() instanceof ElectionMessage.Heartbeat beat) {
             arrivals.putIfAbsent(new Heartbeat(o.node(), o.from(), beat.stampNanos()), world.now());
@@ -81,18 +111,34 @@ final class VoterChecks implements Checker {
         }
     }
 
-    private static void checkDurable(NodeId node, long term, World world) {
+    private static long readPromisedTerm(NodeId node, World world) {
         List<Value> records = world.disk(node).durable(LeaderView.PART, TermRecord.STORE);
-        if (records.isEmpty()
-                || TermRecord.fromValue(records.get(records.size() - 1)).promisedTerm() < term) {
-            world.violation("vote-is-durable", node, "its vote in term " + term + " is not on its disk");
+        return records.isEmpty()
+                ? 0
+                : TermRecord.fromValue(records.get(records.size() - 1)).promisedTerm();
+    }
+
+    /**
+     * A leader votes for its successor before that one has stored the term. No peer can report such a vote to the next
+     * disk, and it counts only once the successor has stored the term.
+     */
+    private void forgetVoteThatCannotCount(NodeId node, World world) {
+        Vote last = votes.get(node);
+        if (last != null && readPromisedTerm(last.candidate(), world) < last.term()) {
+            votes.compute(node, (same, vote) -> acknowledged.get(node));
+        }
+    }
+
+    private void checkDurable(NodeId node, long term, World world) {
+        if (readPromisedTerm(node, world) < term) {
+            report(world, "vote-is-durable", node, "its vote in term " + term + " is not on its disk");
         }
     }
 
     private void checkVote(NodeId node, Vote vote, World world) {
         Vote before = votes.put(node, vote);
         if (before != null && vote.term() <= before.term() && !vote.equals(before)) {
-            world.violation("one-vote-per-term", node, vote + " after " + before);
+            report(world, "one-vote-per-term", node, vote + " after " + before);
         }
     }
 
@@ -102,19 +148,23 @@ final class VoterChecks implements Checker {
                 && !lease.leader().equals(supported)
                 && world.now() < lease.untilNanos()
                 && !released.contains(new Vote(lease.term(), lease.leader()))) {
-            world.violation(
-                    "lease-is-respected", node, "supports " + supported + " during the lease of " + lease.leader());
+            report(
+                    world,
+                    "lease-is-respected",
+                    node,
+                    "supports " + supported + " during the lease of " + lease.leader());
         }
     }
 
     private void checkDisk(NodeId node, World world) {
         long identity = world.disk(node).identity();
         if (hasFixedMembers && disks.computeIfAbsent(node, first -> identity) != identity) {
-            world.violation("lost-disk-is-silent", node, "votes with another disk, which no operator has accepted");
+            report(world, "lost-disk-is-silent", node, "votes with another disk, which no operator has accepted");
         }
     }
 
     private void noteAck(NodeId node, NodeId leader, ElectionMessage.HeartbeatAck ack, long lease) {
+        acknowledged.put(node, new Vote(ack.term(), leader));
         // an acknowledgement counts as a vote for the winner, whose repeated request may still be granted
         votes.merge(node, new Vote(ack.term(), leader), (before, now) -> now.term() >= before.term() ? now : before);
         Long arrived = arrivals.get(new Heartbeat(node, leader, ack.stampNanos()));

@@ -1,0 +1,65 @@
+package dev.regente.kit;
+
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A feature of the election that must work together with each of the others. */
+enum Feature {
+    LEASE_CHANGE(),
+    MEMBER_CHANGE(FaultKind.MEMBER_CHANGE),
+    LOST_DISK(FaultKind.LOST_DISK),
+    RESTORED_DISK(FaultKind.RESTORED_DISK),
+    TRANSFER(FaultKind.LEADERSHIP_TRANSFER),
+    SESSIONS();
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    private final List<FaultKind> faults;
+
+    Feature(FaultKind... faults) {
+        this.faults = List.of(faults);
+    }
+
+    /** Draws a scenario with these features, crashes and partitions, and no other fault, so that the features meet often. */
+    static FaultScenario draw(Set<Feature> features, long seed) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        int nodes = random.nextInt(4) == 0 ? 5 : 3;
+        FaultScenarios scenarios = FaultScenarios.ofNodes(nodes)
+                .algorithm("bully", "ring")
+                .safety("leased", "tokens")
+                .faults(Stream.concat(
+                                Stream.of(FaultKind.CRASH, FaultKind.PARTITION),
+                                features.stream().flatMap(each -> each.faults.stream()))
+                        .toArray(FaultKind[]::new));
+        if (features.contains(SESSIONS)) {
+            scenarios = scenarios.sessions();
+        }
+        if (features.contains(LEASE_CHANGE)) {
+            String longer = (2 + random.nextInt(7)) + "s";
+            boolean grows = random.nextInt(3) > 0;
+            scenarios = scenarios
+                    .safety("leased")
+                    .set(
+                            "cluster.lease=" + (grows ? "500ms" : longer),
+                            "cluster.settings.restart-lease=" + (grows ? longer : "500ms"));
+        }
+        if (features.contains(MEMBER_CHANGE)) {
+            scenarios = scenarios.set("faults=" + drawMembers(nodes, random));
+        }
+        return scenarios.draw(seed);
+    }
+
+    /** The cluster begins with any number of voters, and changes to one, two or all of the nodes. */
+    private static String drawMembers(int nodes, Random random) {
+        List<String> ids = Stream.of("1", "2", "3", "4", "5").limit(nodes).toList();
+        int[] sizes = {1, 2, 2, nodes, nodes};
+        int size = sizes[random.nextInt(sizes.length)];
+        int from = random.nextInt(nodes - size + 1);
+        return "[{ at: 0s, members: %s }, { at: %dms, members: %s }]"
+                .formatted(
+                        ids.subList(0, 1 + random.nextInt(nodes)),
+                        1_000 + random.nextInt(7_000),
+                        ids.subList(from, from + size));
+    }
+}
