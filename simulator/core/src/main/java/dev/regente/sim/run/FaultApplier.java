@@ -9,7 +9,9 @@ import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.LinkPattern;
+import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
 import dev.regente.sim.scenario.Units;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -31,7 +34,7 @@ final class FaultApplier {
     private static final String NO_EVENT = "its nodes handled no event while it lasted";
     private static final String EMPTY_DISK = "its nodes had written nothing to their disks";
 
-    /** The faults that slow down each node and each disk, as their delays; the last one applies. */
+    /** The faults that slow down each node and each disk, as their delays. */
     private final Map<NodeId, List<Long>> slowNodes = new TreeMap<>();
 
     private final Map<NodeId, List<Long>> slowDisks = new TreeMap<>();
@@ -40,7 +43,10 @@ final class FaultApplier {
     /** For each fault that waits for its first hit, a test of events that returns true once the wait is over. */
     private final List<Predicate<Occurrence>> waits = new ArrayList<>();
 
+    /** Whether the end of a fault may also undo other faults, as up to release 0.8. */
     private final boolean legacy;
+
+    private final boolean predatesRelease010;
     private final Simulation simulation;
     private final SystemRun system;
     private final Assumptions assumptions;
@@ -51,23 +57,19 @@ final class FaultApplier {
     private boolean hasLastingImpairment;
     private long lastStartNanos = -1;
 
-    /**
-     * Creates an instance for one run.
-     *
-     * @param legacy whether the end of a fault may also undo other faults, as up to release 0.8
-     */
     FaultApplier(
             Simulation simulation,
             SystemRun system,
             Assumptions assumptions,
             MessageFaultInterceptor messages,
-            boolean legacy) {
+            Scenario.Cluster cluster) {
         this.simulation = simulation;
         this.system = system;
         this.assumptions = assumptions;
         this.lostDisks = new LostDiskTracker(system, assumptions);
         this.messages = messages;
-        this.legacy = legacy;
+        this.legacy = LibrarySettings.hasLegacyVerdicts(cluster);
+        this.predatesRelease010 = LibrarySettings.predatesRelease010(cluster);
     }
 
     /** Applies a fault now, ignoring its scheduled time. */
@@ -113,25 +115,26 @@ final class FaultApplier {
 
     /** Returns the effect of a fault that is about to reach the given nodes. */
     private FaultEffect watchEffect(Fault fault, List<NodeId> nodes, String missingTarget) {
+        long lasting = fault.forNanos();
         if (fault instanceof Fault.Pause || fault instanceof Fault.Suspend) {
             return FaultEffect.hitIf(!nodes.stream().allMatch(simulation::isPaused), "its nodes were paused already");
         } else if (fault instanceof Fault.Restore) {
             return FaultEffect.hitIf(
                     nodes.stream().anyMatch(id -> simulation.disk(id).wasWritten()), EMPTY_DISK);
         } else if (fault instanceof Fault.FailDisk) {
-            return awaitEvent(fault, nodes, event -> event.kind() == Occurrence.Kind.PERSIST_FAILED, NO_WRITE);
+            return awaitEvent(lasting, nodes, event -> event.kind() == Occurrence.Kind.PERSIST_FAILED, NO_WRITE);
         } else if (fault instanceof Fault.SlowDisk) {
-            return awaitEvent(fault, nodes, event -> !event.written().isEmpty(), NO_WRITE);
+            return awaitEvent(lasting, nodes, event -> !event.written().isEmpty(), NO_WRITE);
         } else if (fault instanceof Fault.SlowNode || fault instanceof Fault.DriftClock) {
-            return awaitEvent(fault, nodes, event -> event.event() != null, NO_EVENT);
+            return awaitEvent(lasting, nodes, event -> event.event() != null, NO_EVENT);
         } else if (fault instanceof Fault.FlapNode) {
-            return awaitEvent(fault, nodes, event -> event.kind() == Occurrence.Kind.CRASHED, missingTarget);
+            return awaitEvent(lasting, nodes, event -> event.kind() == Occurrence.Kind.CRASHED, missingTarget);
         }
         return FaultEffect.HIT;
     }
 
-    private FaultEffect awaitEvent(Fault fault, List<NodeId> nodes, Predicate<Occurrence> isHit, String otherwise) {
-        long endNanos = fault.forNanos() == 0 ? Long.MAX_VALUE : simulation.now() + fault.forNanos();
+    private FaultEffect awaitEvent(long lasting, List<NodeId> nodes, Predicate<Occurrence> isHit, String otherwise) {
+        long endNanos = lasting == 0 ? Long.MAX_VALUE : simulation.now() + lasting;
         boolean[] hasHit = {false};
         waits.add(event -> {
             hasHit[0] = event.atNanos() <= endNanos && isHit.test(event) && nodes.contains(event.node());
@@ -272,28 +275,52 @@ final class FaultApplier {
             Map<NodeId, List<Long>> active,
             BiConsumer<NodeId, Long> change) {
         hasLastingImpairment |= lasting == 0;
-        nodes.forEach(id -> change.accept(id, byNanos));
-        nodes.forEach(id -> active.computeIfAbsent(id, any -> new ArrayList<>()).add(byNanos));
+        for (NodeId id : nodes) {
+            active.computeIfAbsent(id, any -> new ArrayList<>()).add(byNanos);
+            change.accept(id, combineDelays(active.get(id)));
+        }
         scheduleAfter(lasting, () -> {
             for (NodeId id : nodes) {
                 List<Long> delays = active.get(id);
                 delays.remove(Long.valueOf(byNanos));
-                change.accept(id, legacy || delays.isEmpty() ? 0L : delays.get(delays.size() - 1));
+                change.accept(id, legacy || delays.isEmpty() ? 0L : combineDelays(delays));
             }
         });
     }
 
+    private long combineDelays(List<Long> delays) {
+        return predatesRelease010
+                ? delays.get(delays.size() - 1)
+                : delays.stream().mapToLong(Long::longValue).sum();
+    }
+
     private FaultEffect applyToLinks(Fault fault) {
+        NodeId leader = null;
+        if (fault.namesLeader()) {
+            leader = findCurrentLeader().orElse(null);
+            if (leader == null) {
+                String missingLeader = explainMissingTarget(Target.Then.LEADER, false);
+                return () -> missingLeader;
+            }
+        }
+        LinkPattern links = leader == null || fault.links() == null
+                ? fault.links()
+                : fault.links().withLeader(leader);
         long lasting = fault.forNanos();
         if (fault instanceof Fault.Clog || fault instanceof Fault.SlowLink || fault instanceof Fault.Match) {
             assumptions.markBroken(Assumption.NO_MESSAGE_FAULTS, "a fault drops, delays or alters selected messages");
         }
         if (fault instanceof Fault.Partition partition) {
-            simulation.partition(partition.groups(), partition.silent());
-            scheduleUnlessHealed(lasting, () -> simulation.healPartition(partition.groups()));
-            return FaultEffect.hitIf(cutsLink(partition), NO_LINK);
+            List<List<NodeId>> groups = partition.resolveGroups(leader, simulation.nodes());
+            simulation.partition(groups, partition.silent());
+            scheduleUnlessHealed(lasting, () -> simulation.healPartition(groups));
+            return watchCut(
+                    groups.stream().flatMap(List::stream).toList(),
+                    (one, other) -> groups.stream().noneMatch(group -> group.contains(one) && group.contains(other)),
+                    lasting);
         } else if (fault instanceof Fault.Cut cut) {
-            return cutLinks(cut.links(), cut.silent(), lasting);
+            cutLinks(links, cut.silent(), lasting);
+            return watchCut(simulation.nodes(), links::matches, lasting);
         } else if (fault instanceof Fault.Heal) {
             FaultEffect effect = FaultEffect.hitIf(activeCuts > 0, "no link was cut");
             healCount++;
@@ -305,19 +332,20 @@ final class FaultApplier {
             system.changeMembers(simulation, members.voters());
             return differs
                     ? awaitEvent(
-                            fault,
+                            lasting,
                             simulation.nodes(),
                             event -> event.node() != null && findCurrentLeader().isPresent(),
                             "there was no leader to make the change")
                     : () -> "these were the voters already";
-        } else if (fault instanceof Fault.Clog clog) {
-            return endAfter(lasting, messages.startHoldingMessages(clog.links()));
+        } else if (fault instanceof Fault.Clog) {
+            return endAfter(lasting, messages.startHoldingMessages(links));
         } else if (fault instanceof Fault.SlowLink slow) {
-            return endAfter(lasting, messages.startDelayingMessages(slow.links(), slow.byNanos()));
+            return endAfter(lasting, messages.startDelayingMessages(links, slow.byNanos()));
         } else if (fault instanceof Fault.FlapLink flap) {
-            return runFlapCycle(flap, simulation.now() + lasting);
+            runFlapCycle(links, flap, simulation.now() + lasting);
+            return watchCut(simulation.nodes(), links::matches, lasting);
         } else if (fault instanceof Fault.Match match) {
-            return messages.activateMatchFault(match);
+            return messages.activateMatchFault(match, links);
         } else if (fault instanceof Fault.Release release) {
             return messages.releaseHeldMessages(release.messages());
         }
@@ -329,15 +357,29 @@ final class FaultApplier {
         return fault;
     }
 
-    private boolean cutsLink(Fault.Partition partition) {
-        List<NodeId> nodes = partition.named();
-        return nodes.stream().anyMatch(one -> nodes.stream()
-                .anyMatch(other -> simulation.hasLink(one, other)
-                        && partition.groups().stream()
-                                .noneMatch(group -> group.contains(one) && group.contains(other))));
+    /** Returns the effect of a cut, which hits when both ends of one of its links run while it lasts. */
+    private FaultEffect watchCut(List<NodeId> nodes, BiPredicate<NodeId, NodeId> isCut, long lasting) {
+        if (!hasLink(nodes, isCut)) {
+            return () -> NO_LINK;
+        }
+        BiPredicate<NodeId, NodeId> isFelt = isCut.and((one, other) -> simulation.isUp(one) && simulation.isUp(other));
+        if (predatesRelease010 || hasLink(nodes, isFelt)) {
+            return FaultEffect.HIT;
+        }
+        int healsBefore = healCount;
+        return awaitEvent(
+                lasting,
+                nodes,
+                event -> event.kind() == Occurrence.Kind.STARTED && healCount == healsBefore && hasLink(nodes, isFelt),
+                "each of its links had a node that was down while it lasted");
     }
 
-    private FaultEffect cutLinks(LinkPattern links, boolean silent, long forNanos) {
+    private boolean hasLink(List<NodeId> nodes, BiPredicate<NodeId, NodeId> test) {
+        return nodes.stream().anyMatch(one -> nodes.stream()
+                .anyMatch(other -> !one.equals(other) && simulation.hasLink(one, other) && test.test(one, other)));
+    }
+
+    private void cutLinks(LinkPattern links, boolean silent, long forNanos) {
         List<NodeId[]> cuts = new ArrayList<>();
         for (NodeId from : simulation.nodes()) {
             for (NodeId to : simulation.nodes()) {
@@ -348,18 +390,15 @@ final class FaultApplier {
         }
         cuts.forEach(link -> simulation.cut(link[0], link[1], silent));
         scheduleUnlessHealed(forNanos, () -> cuts.forEach(link -> simulation.heal(link[0], link[1])));
-        return FaultEffect.hitIf(cuts.stream().anyMatch(link -> simulation.hasLink(link[0], link[1])), NO_LINK);
     }
 
     /** Simulates a flapping link: cuts the link for a while, and schedules the next cut, until the time {@code end}. */
-    private FaultEffect runFlapCycle(Fault.FlapLink flap, long end) {
+    private void runFlapCycle(LinkPattern links, Fault.FlapLink flap, long end) {
         long left = end - simulation.now();
-        if (left <= 0) {
-            return () -> NO_LINK;
+        if (left > 0) {
+            cutLinks(links, false, Math.min(left, flap.downNanos()));
+            scheduleAfter(flap.downNanos() + flap.upNanos(), () -> runFlapCycle(links, flap, end));
         }
-        FaultEffect effect = cutLinks(flap.links(), false, Math.min(left, flap.downNanos()));
-        scheduleAfter(flap.downNanos() + flap.upNanos(), () -> runFlapCycle(flap, end));
-        return effect;
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.PropositionEvaluator;
@@ -18,6 +19,8 @@ import dev.regente.sim.scenario.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Applies the faults of a scenario to a simulated run: at their scheduled times, when their conditions become true, or
@@ -63,6 +66,8 @@ final class FaultScheduler implements Checker {
     private final List<Timed> timed = new ArrayList<>();
     private final List<Applied> applied = new ArrayList<>();
     private long lastFaultNanos;
+    /** Says what happens at {@link #lastFaultNanos}; null if there is no fault. */
+    private Supplier<String> lastFault;
 
     FaultScheduler(
             Scenario scenario,
@@ -73,12 +78,36 @@ final class FaultScheduler implements Checker {
         this.simulation = simulation;
         this.propositions = propositions;
         this.legacy = LibrarySettings.hasLegacyVerdicts(scenario.cluster());
-        this.messages = new MessageFaultInterceptor(simulation, legacy, this::recordFaultEnd);
-        this.effects = new FaultApplier(simulation, system, assumptions, messages, legacy);
+        this.messages = new MessageFaultInterceptor(simulation, scenario.cluster(), this::recordFirstHit);
+        this.effects = new FaultApplier(simulation, system, assumptions, messages, scenario.cluster());
     }
 
-    private void recordFaultEnd(long nanos) {
-        lastFaultNanos = Math.max(lastFaultNanos, nanos);
+    private void recordFaultEnd(long nanos, Supplier<String> description) {
+        if (nanos >= lastFaultNanos) {
+            lastFaultNanos = nanos;
+            lastFault = description;
+        }
+    }
+
+    /** @param scheduled the fault as the scenario lists it, which may wrap {@code fault} */
+    private void recordFaultEnd(long nanos, Fault scheduled, Fault fault) {
+        recordFaultEnd(
+                nanos, () -> (fault.endNanos() > fault.atNanos() ? "the end of " : "the time of ") + scheduled.text());
+    }
+
+    private void recordFirstHit(FaultEffect effect) {
+        recordFaultEnd(simulation.now(), () -> "the first message hit by "
+                + applied.stream()
+                        .filter(each -> each.effect().equals(effect))
+                        .map(each -> each.fault().text())
+                        .findFirst()
+                        .orElse("a random fault"));
+    }
+
+    /** Says from which fault the deadlines of written expectations count; empty if there is none. */
+    Optional<String> describeDeadlinesBegin() {
+        return Optional.ofNullable(deadlinesBeginNanos() == lastFaultNanos ? lastFault : null)
+                .map(fault -> "the deadline counts from " + Trace.seconds(lastFaultNanos, 3) + " s, " + fault.get());
     }
 
     /** Returns the random faults that have happened so far, each converted to a fault with a fixed time. */
@@ -146,21 +175,21 @@ final class FaultScheduler implements Checker {
             if (fault instanceof Fault.Drawn drawn) {
                 long moment = choices.between(drawn.fromNanos(), drawn.toNanos());
                 timed.add(new Timed(fault, moment));
-                recordFaultEnd(moment + drawn.then().endNanos());
+                recordFaultEnd(moment + drawn.then().endNanos(), fault, drawn.then());
                 simulation.at(moment, s -> apply(fault, drawn.then(), choices));
                 continue;
             }
-            recordFaultEnd(fault.endNanos());
             if (fault instanceof Fault.When when) {
                 conditional.add(new ConditionalFault(when, choices));
                 continue;
             }
+            recordFaultEnd(fault.endNanos(), fault, fault);
             timed.add(new Timed(fault, fault.atNanos()));
             if (fault instanceof Fault.Every every) {
                 applied.add(new Applied(
                         fault,
                         new RandomFaultInjector(simulation, effects, every, choices, randomFaults::add).schedule()));
-            } else if (fault.atNanos() == 0 && affectsMessages(fault)) {
+            } else if (fault.atNanos() == 0 && affectsMessages(fault) && !fault.namesLeader()) {
                 // Apply the fault at once, before the nodes start and send their first messages.
                 apply(fault, fault, choices);
             } else {
@@ -171,7 +200,7 @@ final class FaultScheduler implements Checker {
 
     /** Schedules one more fault while the run goes on. It is no line of the scenario, so it may hit nothing. */
     void scheduleAdditionalFault(Fault fault) {
-        recordFaultEnd(fault.endNanos());
+        recordFaultEnd(fault.endNanos(), fault, fault);
         simulation.at(fault.atNanos(), s -> effects.apply(fault, simulation.choices().stream("fault/live")));
     }
 
@@ -221,7 +250,7 @@ final class FaultScheduler implements Checker {
         if (now && isNew && ++each.count == each.fault.nth()) {
             Fault then = each.fault.then();
             long moment = world.now() + then.atNanos();
-            recordFaultEnd(moment + then.endNanos() - then.atNanos());
+            recordFaultEnd(moment + then.endNanos() - then.atNanos(), each.fault, then);
             simulation.at(moment, s -> {
                 each.happened = true;
                 apply(each.fault, then, each.choices);

@@ -87,7 +87,7 @@ final class InstalledChecks {
         }
     }
 
-    private boolean isChecked(String property) {
+    boolean isChecked(String property) {
         if (isAboutWrites(property)) {
             return scenario.workload().app().equals(ScenarioRun.REGISTER);
         }
@@ -143,6 +143,14 @@ final class InstalledChecks {
         }
         if (LibrarySettings.hasLegacyVerdicts(scenario.cluster())) {
             return reasons;
+        }
+        for (Fault fault : scenario.faults()) {
+            if (fault instanceof Fault.When when
+                    && when.what().isMoment()
+                    && when.what().negated()
+                    && !LibrarySettings.predatesRelease010(scenario.cluster())) {
+                reasons.put(when.text(), "a negated moment is true at every other event, so the fault waited for nothing");
+            }
         }
         String level = scenario.cluster().safety();
         if (scenario.expect().isOnlyForOtherLevels(level)) {

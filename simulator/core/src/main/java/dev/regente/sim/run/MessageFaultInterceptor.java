@@ -4,12 +4,14 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Interceptor;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.LinkPattern;
 import dev.regente.sim.scenario.MessagePattern;
+import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.SpellingSuggestions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 
 /**
  * Applies the currently active faults to each message that is sent in a simulated run. There are three kinds of such
@@ -26,15 +28,21 @@ final class MessageFaultInterceptor implements Interceptor {
     final class ActiveFault implements FaultEffect {
         final int number;
         final MessagePattern messages;
+        /** The pattern as the scenario has it, which may name the leader. */
+        MessagePattern written;
+
         final int nth;
         final Verdict verdict;
         final long untilNanos;
         int seen;
         boolean hasHit;
+        /** Whether a message that it hit could have arrived. */
+        boolean hasMattered;
 
         ActiveFault(int number, MessagePattern messages, int nth, Verdict verdict, long untilNanos) {
             this.number = number;
             this.messages = messages;
+            this.written = messages;
             this.nth = nth;
             this.verdict = verdict;
             this.untilNanos = untilNanos;
@@ -43,7 +51,7 @@ final class MessageFaultInterceptor implements Interceptor {
         @Override
         public String explainMiss() {
             if (hasHit) {
-                return null;
+                return hasMattered ? null : "its messages were lost anyway, on a cut link or to a node that was down";
             } else if (seen > 0) {
                 return seen < nth
                         ? "only " + seen + " of the required " + nth + " messages were sent"
@@ -58,22 +66,21 @@ final class MessageFaultInterceptor implements Interceptor {
     }
 
     private final Simulation simulation;
-    private final LongConsumer onFirstHit;
+    private final Consumer<FaultEffect> onFirstHit;
     private final List<ActiveFault> rules = new ArrayList<>();
+    /** Whether only the first fault applies to a message, as up to release 0.8. */
     private final boolean legacy;
+
+    private final boolean predatesRelease010;
     private int lastNumber;
     private long lastHitNanos;
 
-    /**
-     * Creates an interceptor without active faults.
-     *
-     * @param legacy whether only the first fault applies to a message, as up to release 0.8
-     * @param onFirstHit is called with the current time when a fault affects its first message
-     */
-    MessageFaultInterceptor(Simulation simulation, boolean legacy, LongConsumer onFirstHit) {
-        this.legacy = legacy;
-        this.simulation = simulation;
+    /** @param onFirstHit is called when a fault affects its first message */
+    MessageFaultInterceptor(Simulation simulation, Scenario.Cluster cluster, Consumer<FaultEffect> onFirstHit) {
         this.onFirstHit = onFirstHit;
+        this.legacy = LibrarySettings.hasLegacyVerdicts(cluster);
+        this.predatesRelease010 = LibrarySettings.predatesRelease010(cluster);
+        this.simulation = simulation;
     }
 
     @Override
@@ -97,13 +104,22 @@ final class MessageFaultInterceptor implements Interceptor {
             if (rule.verdict.equals(worst) || (travels && rule.verdict.action() == Action.DELAY)) {
                 delayNanos += rule.verdict.nanos();
                 lastHitNanos = simulation.now();
+                rule.hasMattered = rule.hasMattered || predatesRelease010 || matters(rule.verdict.action(), from, to);
                 if (!rule.hasHit) {
                     rule.hasHit = true;
-                    onFirstHit.accept(lastHitNanos);
+                    onFirstHit.accept(rule);
                 }
             }
         }
         return new Verdict(worst.action(), delayNanos, worst.by());
+    }
+
+    /** A held message may outlast a cut or a crash, and a delayed one a crash. At time 0, nodes are still starting. */
+    private boolean matters(Action action, NodeId from, NodeId to) {
+        return action == Action.HOLD
+                || (simulation.hasLink(from, to)
+                        && simulation.passes(from, to)
+                        && (action == Action.DELAY || simulation.isUp(to) || simulation.now() == 0));
     }
 
     /** Returns the time at which a fault has last affected a message. */
@@ -111,8 +127,8 @@ final class MessageFaultInterceptor implements Interceptor {
         return lastHitNanos;
     }
 
-    /** Activates the given fault now. */
-    FaultEffect activateMatchFault(Fault.Match match) {
+    /** Activates the given fault now, on the links that its pattern means at this moment. */
+    FaultEffect activateMatchFault(Fault.Match match, LinkPattern links) {
         int number = ++lastNumber;
         Verdict verdict =
                 switch (match.action()) {
@@ -123,7 +139,10 @@ final class MessageFaultInterceptor implements Interceptor {
                     case HOLD -> Verdict.hold(number);
                 };
         long until = match.forNanos() == 0 ? Long.MAX_VALUE : simulation.now() + match.forNanos();
-        return activate(new ActiveFault(number, match.messages(), match.nth(), verdict, until));
+        ActiveFault rule = new ActiveFault(
+                number, new MessagePattern(match.messages().type(), links), match.nth(), verdict, until);
+        rule.written = match.messages();
+        return activate(rule);
     }
 
     /**
@@ -134,8 +153,8 @@ final class MessageFaultInterceptor implements Interceptor {
         List<ActiveFault> holds = rules.stream()
                 .filter(rule -> rule.verdict.action() == Action.HOLD)
                 .filter(rule -> legacy
-                        ? rule.messages.equals(messages)
-                        : rule.messages.toString().equalsIgnoreCase(messages.toString()))
+                        ? rule.written.equals(messages)
+                        : rule.written.toString().equalsIgnoreCase(messages.toString()))
                 .toList();
         holds.forEach(this::deactivate);
         return FaultEffect.hitIf(

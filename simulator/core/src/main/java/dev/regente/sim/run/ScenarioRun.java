@@ -279,6 +279,16 @@ public final class ScenarioRun {
         }
         List<Expectations.Result> results = run.listResults();
         Map<String, List<String>> reasons = run.expectations.explain(results, simulation);
+        run.scheduledFaults.describeDeadlinesBegin().ifPresent(line -> {
+            for (Expect.Eventually goal :
+                    scenario.expect().at(scenario.cluster().safety()).eventually()) {
+                if (results.stream().anyMatch(result -> result.text().equals(goal.toString()))) {
+                    List<String> lines = new ArrayList<>(List.of(line));
+                    lines.addAll(reasons.getOrDefault(goal.toString(), List.of()));
+                    reasons.put(goal.toString(), lines);
+                }
+            }
+        });
         unchecked.forEach((text, why) -> reasons.putIfAbsent(text, List.of(why)));
         if (!reasons.isEmpty()) {
             report.put(REASONS, reasons);

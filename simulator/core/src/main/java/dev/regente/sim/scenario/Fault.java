@@ -5,8 +5,10 @@ import dev.regente.sim.core.Latency;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A fault or repair that a scenario injects into a run: at a given virtual time, when a condition comes true, or
@@ -41,6 +43,11 @@ public sealed interface Fault {
     /** Returns the links that the fault affects; null for a fault of nodes. */
     default LinkPattern links() {
         return null;
+    }
+
+    /** Returns whether the links or groups of the fault depend on the node that leads when the fault begins. */
+    default boolean namesLeader() {
+        return links() != null && links().namesLeader();
     }
 
     /**
@@ -166,6 +173,9 @@ public sealed interface Fault {
      * @param silent whether all connections stay open; otherwise each end may see its connection close
      */
     record Partition(long atNanos, List<List<NodeId>> groups, long healNanos, boolean silent) implements Fault {
+        /** Stands for the word {@code others} in a group, as {@link LinkPattern#LEADER} does for {@code leader}. */
+        static final NodeId OTHERS = NodeId.of(Integer.MAX_VALUE - 1);
+
         /** Creates a partition that may close connections. */
         public Partition(long atNanos, List<List<NodeId>> groups, long healNanos) {
             this(atNanos, groups, healNanos, false);
@@ -183,7 +193,33 @@ public sealed interface Fault {
 
         @Override
         public List<NodeId> named() {
-            return groups.stream().flatMap(List::stream).toList();
+            return groups.stream()
+                    .flatMap(List::stream)
+                    .filter(node -> !node.equals(LinkPattern.LEADER) && !node.equals(OTHERS))
+                    .toList();
+        }
+
+        @Override
+        public boolean namesLeader() {
+            return groups.stream().anyMatch(group -> group.contains(LinkPattern.LEADER));
+        }
+
+        /**
+         * Returns the groups with nodes in place of the words {@code leader} and {@code others}. The leader leaves a
+         * group that lists its id.
+         *
+         * @param leader null unless the partition {@linkplain #namesLeader names the leader}
+         */
+        public List<List<NodeId>> resolveGroups(NodeId leader, List<NodeId> nodes) {
+            List<NodeId> others = new ArrayList<>(nodes);
+            others.removeAll(Set.copyOf(named()));
+            return groups.stream()
+                    .map(group -> group.stream()
+                            .flatMap(node -> node.equals(OTHERS) ? others.stream() : Stream.of(node))
+                            .filter(node -> !node.equals(leader))
+                            .map(node -> node.equals(LinkPattern.LEADER) ? leader : node)
+                            .toList())
+                    .toList();
         }
     }
 
@@ -266,6 +302,12 @@ public sealed interface Fault {
         @Override
         public LinkPattern links() {
             return messages.links();
+        }
+
+        /** Returns false, because the pattern only names the other fault, whoever leads now. */
+        @Override
+        public boolean namesLeader() {
+            return false;
         }
     }
 

@@ -40,16 +40,20 @@ final class FaultFormat {
             .registerSchemaAs("target");
     private static final ValueFormat<LinkPattern> LINK = ValueFormat.of(
                     "3->4",
-                    LinkPattern::parse,
+                    LinkPattern::parseOfFault,
                     LinkPattern::toString,
-                    "{'type': 'string', 'pattern': '^([0-9]+|any) *(->|--) *([0-9]+|any)$'}")
+                    "{'type': 'string', 'pattern': '^([0-9]+|any|leader) *(->|--) *([0-9]+|any|leader)$'}")
             .registerSchemaAs("link");
     private static final ValueFormat<MessagePattern> MESSAGE = ValueFormat.of(
                     "COORDINATOR 5->2",
                     MessagePattern::parse,
                     MessagePattern::toString,
-                    "{'type': 'string', 'pattern': '^[A-Za-z][A-Za-z0-9-]*( +([0-9]+|any) *(->|--) *([0-9]+|any))?$'}")
+                    "{'type': 'string', 'pattern': '^[A-Za-z][A-Za-z0-9-]*( +([0-9]+|any|leader) *(->|--) *([0-9]+|any|leader))?$'}")
             .registerSchemaAs("message");
+    private static final ValueFormat<NodeId> MEMBER = ValueFormats.ID
+            .orKeyword("leader", LinkPattern.LEADER)
+            .orKeyword("others", Fault.Partition.OTHERS)
+            .withErrorMessage("a group of a partition must list node ids, leader or others; not \"{}\"");
     /** The target of {@code flap}, which is either a link or nodes. */
     private static final ValueFormat<Object> FLAPPING = new ValueFormat<>(
             "3->4",
@@ -157,7 +161,7 @@ final class FaultFormat {
                             List.of(
                                     AT,
                                     KeyFormat.required(
-                                            "partition", ValueFormats.IDS.toListFormat(), Fault.Partition::groups),
+                                            "partition", MEMBER.toListFormat().toListFormat(), Fault.Partition::groups),
                                     KeyFormat.<Fault.Partition, Long>optional(
                                             "heal",
                                             ValueFormats.TIME,
@@ -420,7 +424,7 @@ final class FaultFormat {
     private static Fault.Partition createPartition(
             long at, List<List<NodeId>> groups, long heal, long lasting, boolean silent) {
         if (groups.size() < 2) {
-            throw new IllegalArgumentException("a partition needs at least two groups, like [[1, 2], [3]]");
+            throw new IllegalArgumentException("a partition needs at least two groups, like [[1, 2], [3]] or [[leader], [others]]");
         }
         Set<NodeId> seen = new HashSet<>(); // never iterated: its order is undefined
         groups.stream()
@@ -428,8 +432,9 @@ final class FaultFormat {
                 .filter(id -> !seen.add(id))
                 .findFirst()
                 .ifPresent(id -> {
+                    String name = MEMBER.write().apply(id);
                     throw new IllegalArgumentException(
-                            "node " + id.number()
+                            (name.matches("[0-9]+") ? "node " + name : "\"" + name + "\"")
                                     + " is in two groups of the partition; to keep a node connected to all groups, list it in none");
                 });
         if (heal != 0 && (heal <= at || lasting != 0)) {

@@ -63,7 +63,9 @@ public final class ScenarioSimplifier {
         for (Fault fault : scenario.faults()) {
             if (fault instanceof Fault.Partition cut) {
                 List<List<NodeId>> groups = cut.groups().stream()
-                        .map(group -> group.stream().filter(nodes::contains).toList())
+                        .map(group -> group.stream()
+                                .filter(node -> nodes.contains(node) || !cut.named().contains(node))
+                                .toList())
                         .filter(group -> !group.isEmpty())
                         .toList();
                 faults.add(new Fault.Partition(cut.atNanos(), groups, cut.healNanos(), cut.silent()));
