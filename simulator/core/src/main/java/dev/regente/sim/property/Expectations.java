@@ -111,6 +111,7 @@ public final class Expectations implements Checker {
     private final Scenario.Cluster cluster;
     private final boolean legacy;
     private final boolean hasLegacyVerdicts;
+    private final boolean predatesRelease010;
     private final List<Expectation> all = new ArrayList<>();
     private final List<Expectation> watched = new ArrayList<>();
     private final Map<String, DeadlineExplainer> explainers = new TreeMap<>();
@@ -130,6 +131,7 @@ public final class Expectations implements Checker {
         this.legacy = LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_CHECKS);
         this.cluster = scenario.cluster();
         this.hasLegacyVerdicts = LibrarySettings.hasLegacyVerdicts(cluster);
+        this.predatesRelease010 = LibrarySettings.predatesRelease010(cluster);
         Expect.Goals goals = scenario.expect().at(scenario.cluster().safety());
         goals.always().forEach(what -> {
             names.add(what.name());
@@ -505,8 +507,14 @@ public final class Expectations implements Checker {
             }
             boolean isOpen = hasLegacyVerdicts
                     ? !isCarriedOver && (metAt == NEVER || saysClusterWorks(what))
-                    : !isCarriedOver || world.now() < since + goal.withinNanos();
+                    : !wasTested() && (!isCarriedOver || world.now() < since + goal.withinNanos());
             return isOpen ? ENDS_TOO_EARLY : null;
+        }
+
+        /** A wait that has ended has tested the line, but only one after the last fault shows that the cluster recovers. */
+        private boolean wasTested() {
+            boolean isRecovery = saysClusterWorks(what) || what.type() == PropertyType.ELECTED;
+            return !predatesRelease010 && metAt != NEVER && !(isRecovery && metAt <= lastFaultEnd.getAsLong());
         }
 
         @Override

@@ -58,6 +58,7 @@ public final class KernelModel implements Model<SystemState> {
     private volatile boolean electedWithTerm;
     private volatile boolean electedWithoutTerm;
     private volatile boolean clockWasRead;
+    private volatile boolean reachedEnd;
 
     /**
      * Creates a model whose initial state is a newly started cluster.
@@ -177,6 +178,9 @@ public final class KernelModel implements Model<SystemState> {
         }
         List<BrokenProperty> broken = checks.checkState(state.checks.what(), facts);
         List<BrokenProperty> atEnd = checks.checkFinalState(state.checks.what());
+        if (!reachedEnd && isQuiescent(state)) {
+            reachedEnd = true;
+        }
         return broken.isEmpty() && !atEnd.isEmpty() && isQuiescent(state) ? atEnd : broken;
     }
 
@@ -484,6 +488,11 @@ public final class KernelModel implements Model<SystemState> {
     /** Returns whether the steps so far have elected leaders, but none with a term. */
     public boolean hasOnlyLeadersWithoutTerm() {
         return electedWithoutTerm && !electedWithTerm;
+    }
+
+    /** Returns whether the search so far has found a state in which no message, timer or write is left. */
+    public boolean hasFiniteRun() {
+        return reachedEnd;
     }
 
     /** Returns whether a kernel has read its clock in the steps so far. */

@@ -63,12 +63,9 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
         all.always().stream()
                 .filter(what -> !checked.always().contains(what))
                 .forEach(what -> unchecked.add("expect.always: " + what));
-        all.eventually()
-                .forEach(goal -> unchecked.add("expect.eventually: " + goal.what()
-                        + (checked.eventually().contains(goal)
-                                ? " (checked only at the end of each finite run; the expectation's deadline and runs"
-                                        + " that never end are not checked)"
-                                : "")));
+        all.eventually().stream()
+                .filter(goal -> !checked.eventually().contains(goal))
+                .forEach(goal -> unchecked.add("expect.eventually: " + goal.what()));
         if (LibrarySettings.skipsClassicExpectations(scenario)) {
             unchecked.add("expect.classic, which needs cluster.safety: classic");
         } else if (scenario.expect().isOnlyForOtherLevels(cluster.safety())) {
@@ -109,9 +106,15 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
                 always.add(what);
             }
         }
+        List<Expect.Eventually> eventually = checked.eventually();
+        if (!searched.hasFiniteRun()) {
+            eventually.forEach(goal -> more.add("expect.eventually: " + goal.what()
+                    + " (it is checked at the end of a run, and the search found no run that ends)"));
+            eventually = List.of();
+        }
         more.addAll(DetectorBounds.listUntriggered(scenario, searched));
         return new ExplorationCoverage(
-                new Expect.Goals(always, checked.eventually(), List.of(), List.of(), List.of(), List.of()),
+                new Expect.Goals(always, eventually, List.of(), List.of(), List.of(), List.of()),
                 more,
                 unused);
     }
