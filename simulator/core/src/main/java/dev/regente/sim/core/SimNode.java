@@ -41,6 +41,10 @@ final class SimNode {
     boolean up;
     boolean paused;
     long extraSyncNanos;
+    /** The delay that a fault has added to the fsyncs in progress, and the time at which they are complete. */
+    private long stalledSyncNanos;
+
+    private long stalledUntil;
     boolean diskFails;
     long serviceNanos;
     long busyUntil;
@@ -176,6 +180,7 @@ final class SimNode {
             }
         }
         stalled.clear();
+        stalledUntil = 0;
         parts.forEach(SimKernelHost::discardTimers);
         return torn;
     }
@@ -274,11 +279,19 @@ final class SimNode {
         store.syncing = true;
         store.batch = store.unsynced.size();
         long latency = simulation.conditions.storage().sync().draw(syncStream());
-        simulation.schedule(
-                QueuedEvent.Kind.SYNC,
-                this,
-                simulation.now + latency + extraSyncNanos,
-                () -> onFsyncFinished(part, store));
+        long end = simulation.now + latency + extraSyncNanos;
+        if (extraSyncNanos > 0) {
+            stalledSyncNanos = impairment().writeNanos();
+            stalledUntil = Math.max(stalledUntil, end);
+        }
+        simulation.schedule(QueuedEvent.Kind.SYNC, this, end, () -> onFsyncFinished(part, store));
+    }
+
+    Simulation.Impairment impairment() {
+        return new Simulation.Impairment(
+                Math.max(serviceNanos, busyUntil - simulation.now),
+                Math.max(extraSyncNanos, simulation.now < stalledUntil ? stalledSyncNanos : 0),
+                diskFails);
     }
 
     /**

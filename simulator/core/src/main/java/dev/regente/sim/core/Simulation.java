@@ -546,6 +546,19 @@ public final class Simulation implements World {
         engine.recordEvent(Occurrence.Kind.DISK, engine.nodes.getOrThrow(id), "disk fails");
     }
 
+    /**
+     * What faults do to a node at present. A delay outlasts its fault while events are queued or a write is under way.
+     *
+     * @param eventNanos how long an event waits for the node
+     * @param writeNanos how much longer than usual a write takes
+     */
+    public record Impairment(long eventNanos, long writeNanos, boolean diskFails) {}
+
+    /** Returns the effect of {@link #slowNode}, {@link #slowDisk} and {@link #failDisk} on the given node. */
+    public Impairment impairment(NodeId id) {
+        return engine.nodes.getOrThrow(id).impairment();
+    }
+
     // ---- results
 
     /** Adds the state of every running kernel to the fingerprint. */

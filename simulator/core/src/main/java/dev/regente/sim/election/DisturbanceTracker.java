@@ -18,11 +18,18 @@ import java.util.TreeSet;
  * event before they do.
  */
 final class DisturbanceTracker implements Checker {
+    private final boolean legacy;
     private final Set<NodeId> slow = new TreeSet<>();
     private final Set<NodeId> wiped = new TreeSet<>();
     private long count;
     private long lastNanos;
     private long highestFloor;
+    private boolean hasSeenSlowNode;
+
+    /** @param legacy whether any delay makes a node unhealthy, as up to release 0.9; otherwise the run's judge decides */
+    DisturbanceTracker(boolean legacy) {
+        this.legacy = legacy;
+    }
 
     @Override
     public void after(Occurrence occurrence, World world) {
@@ -37,6 +44,7 @@ final class DisturbanceTracker implements Checker {
                 recordDisturbance(world.now());
                 if (occurrence.detail().matches("(disk slower|takes).*")) {
                     slow.add(occurrence.node());
+                    hasSeenSlowNode = true;
                 } else if (occurrence.detail().matches("(disk as usual|as fast as usual).*")) {
                     slow.remove(occurrence.node());
                 } else if (occurrence.detail().startsWith("loses its disk")) {
@@ -65,6 +73,11 @@ final class DisturbanceTracker implements Checker {
     private void recordDisturbance(long now) {
         count++;
         lastNanos = Math.max(lastNanos, now);
+    }
+
+    /** Returns whether a failed check may be excused only for a time, and must therefore go on. */
+    boolean mayExcuseTemporarily() {
+        return hasSeenSlowNode && !legacy;
     }
 
     /** Returns how many disturbances there have been so far. */
@@ -144,10 +157,8 @@ final class DisturbanceTracker implements Checker {
                 && !kernel.hasStorageFailed();
     }
 
-    /**
-     * Returns whether the node is running, is neither paused nor slowed down by a fault, and has never lost its disk.
-     */
+    /** Returns whether the node is running, is not paused, and has never lost its disk. */
     private boolean isUndisturbed(NodeId node, World world) {
-        return world.isUp(node) && !world.isPaused(node) && !slow.contains(node) && !wiped.contains(node);
+        return world.isUp(node) && !world.isPaused(node) && !(legacy && slow.contains(node)) && !wiped.contains(node);
     }
 }

@@ -148,7 +148,7 @@ final class ElectionLibrarySystemRun implements SystemRun {
             return List.of();
         }
         boolean leased = safety == SafetyLevel.LEASED;
-        DisturbanceTracker disturbances = new DisturbanceTracker();
+        DisturbanceTracker disturbances = new DisturbanceTracker(LibrarySettings.predatesRelease010(cluster));
         long bound = ElectionSystem.agreementBoundNanos(scenario);
         if (hasRegister) {
             return List.of(

@@ -55,7 +55,8 @@ final class FollowedWithinBoundCheck implements Checker {
                 && !node.equals(leader)
                 && disturbances.isHealthyAndConnected(leader, node, world)
                 && !hasAcceptedLeader(node, world)) {
-            reported = true;
+            reported = !disturbances.mayExcuseTemporarily();
+            sinceNanos = world.now();
             world.violation(
                     PropertyType.FOLLOWED_WITHIN_BOUND.key(),
                     node,

@@ -43,16 +43,16 @@ public final class LeaderWithinBoundCheck implements Checker {
         } else if (now - Math.max(ledNanos, disturbances.lastDisturbanceNanos()) > boundNanos) {
             for (NodeId each : world.nodes()) {
                 if (disturbances.couldLead(each, world)) {
-                    reported = true;
+                    reported = !disturbances.mayExcuseTemporarily();
                     world.violation(
                             PropertyType.LEADER_WITHIN_BOUND.key(),
                             each,
                             "there has been no leader for " + boundNanos / 1_000_000 + " ms, although " + each
                                     + " can reach a majority of the nodes and could have been elected");
-                    return;
+                    break;
                 }
             }
-            // No node was able to lead, so check again after the bound has passed once more.
+            // Check again after the bound has passed once more.
             ledNanos = now;
         }
     }

@@ -69,6 +69,9 @@ public final class StabilityChecks implements Checker {
     /** The nodes that received a leadership transfer and have not requested votes since. */
     private final Set<NodeId> invited = new HashSet<>(); // never iterated: its order is undefined
 
+    /** For each limit, by how much it is raised because slow nodes have exceeded it. */
+    private final Map<String, Long> excused = new TreeMap<>();
+
     private long highestTerm;
     private long changes;
     private NodeId last;
@@ -165,8 +168,11 @@ public final class StabilityChecks implements Checker {
     }
 
     private void checkBound(String property, NodeId node, long value, long atRest, long each, World world) {
-        long most = atRest + each * disturbances.disturbanceCount();
+        long most = atRest + each * disturbances.disturbanceCount() + excused.getOrDefault(property, 0L);
         if (timely && value > most) {
+            if (disturbances.mayExcuseTemporarily()) {
+                excused.merge(property, value - most + atRest, Long::sum);
+            }
             world.violation(
                     property,
                     node,

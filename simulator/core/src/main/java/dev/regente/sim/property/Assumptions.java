@@ -23,6 +23,10 @@ import java.util.function.ToLongFunction;
 public final class Assumptions implements Checker {
     private final Map<Assumption, String> broken = new EnumMap<>(Assumption.class);
     private final boolean detectorMayErr;
+    private final Scenario.Cluster cluster;
+    private final long roundTripNanos;
+    private final long syncNanos;
+    private final long ownLeaseNanos;
 
     /** Creates a tracker, and marks the assumptions that the scenario's settings break from the start. */
     public Assumptions(Scenario scenario) {
@@ -42,16 +46,15 @@ public final class Assumptions implements Checker {
                     Assumption.SYNCHRONY,
                     "a hop and its acknowledgement may take longer than a quarter of the timeout");
         }
-        long roundTrip = 2 * maxLatencyNanos(network, Latency::p99Nanos);
-        if (scenario.cluster().algorithm().equals("database")) {
-            if (roundTrip + scenario.storage().sync().p99Nanos()
-                    > scenario.cluster().leaseNanos() / 4) {
-                markBroken(
-                        Assumption.ANSWERS_IN_TIME,
-                        "the database may need more than a quarter of the lease for an answer");
-            }
-        } else {
-            markBrokenIfMajorityTooSlow(scenario, scenario.cluster().heartbeatNanos() + roundTrip);
+        roundTripNanos = 2 * maxLatencyNanos(network, Latency::p99Nanos);
+        syncNanos = scenario.storage().sync().p99Nanos();
+        cluster = scenario.cluster();
+        ownLeaseNanos = cluster.safety().equals("leased") && !cluster.algorithm().equals("database")
+                ? scenario.times().limitedBy(cluster.restartLeaseNanos(), 0).ownLeaseNanos()
+                : Long.MAX_VALUE;
+        String tooSlow = explainTooSlow(0, 0);
+        if (tooSlow != null) {
+            markBroken(Assumption.ANSWERS_IN_TIME, tooSlow);
         }
         if (network.reorder() && !network.latencies().stream().allMatch(Latency::isConstant)) {
             markBroken(Assumption.FIFO, "messages may arrive out of order");
@@ -82,27 +85,28 @@ public final class Assumptions implements Checker {
     }
 
     /**
-     * Marks {@code ANSWERS_IN_TIME} as broken if the network or the disks are too slow for the configured timeout and
-     * lease. An election by majority is then not guaranteed to produce a leader (guarantee L1 in {@code
-     * docs/concepts/guarantees.md}).
+     * Returns why nodes with these additional delays are too slow for the configured timeout and lease, or null if they
+     * are as fast as guarantee L1 in {@code docs/concepts/guarantees.md} requires.
      *
-     * @param answeredNanos the heartbeat interval plus the time for a round trip
+     * @param eventNanos how long each event waits for its node
+     * @param writeNanos how much longer than the scenario's storage each write takes
      */
-    private void markBrokenIfMajorityTooSlow(Scenario scenario, long answeredNanos) {
-        Scenario.Cluster cluster = scenario.cluster();
-        if (answeredNanos > cluster.timeoutNanos()) {
-            markBroken(Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the timeout");
+    public String explainTooSlow(long eventNanos, long writeNanos) {
+        // A request takes three events: its timer, its receipt, and the receipt of the answer.
+        long answer = roundTripNanos + 3 * eventNanos;
+        long write = syncNanos + writeNanos + eventNanos;
+        if (cluster.algorithm().equals("database")) {
+            return answer + write > cluster.leaseNanos() / 4
+                    ? "the database may need more than a quarter of the lease for an answer"
+                    : null;
+        } else if (cluster.heartbeatNanos() + answer > cluster.timeoutNanos()) {
+            return "a heartbeat and its answer may take longer than the timeout";
+        } else if (cluster.heartbeatNanos() + answer >= ownLeaseNanos) {
+            return "a heartbeat and its answer may take longer than the leader's lease";
         }
-        long lease = cluster.safety().equals("leased")
-                ? scenario.times().limitedBy(cluster.restartLeaseNanos(), 0).ownLeaseNanos()
-                : Long.MAX_VALUE;
-        if (answeredNanos >= lease) {
-            markBroken(
-                    Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the leader's lease");
-        }
-        if (scenario.storage().sync().p99Nanos() >= Math.min(cluster.timeoutNanos(), lease) / 2) {
-            markBroken(Assumption.ANSWERS_IN_TIME, "a disk write may take longer than half the timeout or lease");
-        }
+        return write >= Math.min(cluster.timeoutNanos(), ownLeaseNanos) / 2
+                ? "a disk write may take longer than half the timeout or lease"
+                : null;
     }
 
     private static long maxLatencyNanos(Conditions.Network network, ToLongFunction<Latency> what) {

@@ -5,6 +5,8 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.Scenario;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -19,16 +21,22 @@ import java.util.function.LongSupplier;
 final class AgreedLeaderCheck implements Checker {
     private final LeaderView view;
     private final FaultScheduler faults;
+    private final NodeHealth health;
     private final LongSupplier bound;
+    /** Whether an agreement from before the last fault counts at once, as up to release 0.7. */
     private final boolean legacy;
+
+    private final boolean predatesRelease010;
     private long agreedAfter = -1;
     private boolean decided;
     private boolean wasAgreed;
     private long lastAgreedNanos;
 
-    /** @param legacy whether an agreement from before the last fault counts at once, as up to release 0.7 */
-    AgreedLeaderCheck(LeaderView view, FaultScheduler faults, LongSupplier bound, boolean legacy) {
-        this.legacy = legacy;
+    AgreedLeaderCheck(
+            LeaderView view, FaultScheduler faults, NodeHealth health, LongSupplier bound, Scenario.Cluster cluster) {
+        this.legacy = LibrarySettings.isOn(cluster, LibrarySettings.LEGACY_CHECKS);
+        this.predatesRelease010 = LibrarySettings.predatesRelease010(cluster);
+        this.health = health;
         this.view = view;
         this.faults = faults;
         this.bound = bound;
@@ -48,13 +56,15 @@ final class AgreedLeaderCheck implements Checker {
         if (boundNanos == 0 || decided || world.now() < faultEnd || agreedAfter == faultEnd) {
             return;
         }
-        // Nothing guarantees that nodes which stay slow keep their leader.
-        if (agreed && (legacy || faults.hasLastingImpairment() || isNew || world.now() > faultEnd + boundNanos)) {
+        boolean countsAtOnce = legacy || (predatesRelease010 && faults.hasLastingImpairment());
+        if (agreed && (countsAtOnce || isNew || world.now() > faultEnd + boundNanos)) {
             agreedAfter = faultEnd;
         } else if (agreed) {
             lastAgreedNanos = world.now();
         } else if (world.now() > Math.max(faultEnd, lastAgreedNanos) + boundNanos) {
-            decided = true;
+            // Unhealthy nodes may recover, and then get the whole time again.
+            decided = health.excuse("agreed-leader") == null;
+            lastAgreedNanos = world.now();
             if (canAgree(world)) {
                 world.violation(
                         "agreed-leader",

@@ -21,6 +21,7 @@ import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.NodeLabels;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ public final class ScenarioRun {
             return lines;
         }
 
-        /** Returns the lines that explain an unmet {@code eventually}; none for any other result. */
+        /** Returns the lines that say from when an {@code eventually} counts, and why it is unmet; none for other results. */
         public List<String> explain(Expectations.Result result) {
             return listReasons(result.text());
         }
@@ -363,6 +364,7 @@ public final class ScenarioRun {
         final PropositionEvaluator propositions = new PropositionEvaluator(view);
         final FaultScheduler scheduledFaults;
         final Assumptions assumptions = new Assumptions(scenario);
+        final NodeHealth health;
         final Expectations expectations;
         final InstalledChecks checks;
         final MajorityLeaderMetrics majorityLeader;
@@ -421,14 +423,15 @@ public final class ScenarioRun {
             systemRun.watchAssumptions(simulation, assumptions);
             majorityLeader = new MajorityLeaderMetrics(scenario, systemRun, view, scheduledFaults::lastFaultStartNanos);
             simulation.watch(majorityLeader);
+            health = new NodeHealth(scenario, simulation, systemRun, view, assumptions);
+            if (promisesLiveness() && !LibrarySettings.predatesRelease010(scenario.cluster())) {
+                simulation.watch(health);
+            }
             simulation.judge(createJudge());
             checks.checkers().forEach(simulation::watch);
             if (systemRun.agreedWithinNanos() > 0) {
                 simulation.watch(new AgreedLeaderCheck(
-                        view,
-                        scheduledFaults,
-                        systemRun::agreedWithinNanos,
-                        LibrarySettings.isOn(scenario.cluster(), LibrarySettings.LEGACY_CHECKS)));
+                        view, scheduledFaults, health, systemRun::agreedWithinNanos, scenario.cluster()));
             }
             scheduledFaults.schedule(scenario.faults());
             simulation.watch(scheduledFaults);
@@ -441,14 +444,24 @@ public final class ScenarioRun {
             }
         }
 
-        /** A system without claims guarantees all that its own checkers report. */
+        /** The test kit runs the library's checks without its claims. */
+        private boolean promisesLiveness() {
+            return checks.isChecked(PropertyType.LEADER_WITHIN_BOUND.key())
+                    || systemRun.claims().orElse(Map.of()).values().stream()
+                            .anyMatch(assumed -> assumed.contains(Assumption.ANSWERS_IN_TIME));
+        }
+
+        /** A system without claims guarantees all that its own checkers report, except liveness of unhealthy nodes. */
         private Judge createJudge() {
             Optional<Map<String, Set<Assumption>>> claims = systemRun.claims();
             Judge policy = new GuaranteeViolationPolicy(
                     claims.orElse(Map.of()), expectations.invariantNames(), assumptions, propositions);
             return property -> {
                 String excuse = policy.excuse(property);
-                return claims.isPresent() || checks.isRequested(property) ? excuse : null;
+                if (excuse != null && (claims.isPresent() || checks.isRequested(property))) {
+                    return excuse;
+                }
+                return expectations.invariantNames().contains(property) ? null : health.excuse(property);
             };
         }
 

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Violation;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +83,85 @@ class FaultMatrixTest {
                 }
             }
         }
+    }
+
+    /** Returns one fault of each kind, with random values; those that may last often have no end. */
+    private static List<String> drawFaults(int nodes, Random random) {
+        int node = 1 + random.nextInt(nodes);
+        String target = pick(random, "" + node, "" + node, "leader", "all", "[1, 2]");
+        String links = pick(random, "any--" + node, node + "->any", "leader--any", "any->leader", "1--2");
+        String lasting = pick(random, ", for: 300ms", ", for: 3s", ", for: 12s");
+        String mayLast = pick(random, "", lasting);
+        String by = ", by: " + pick(random, "1ms", "10ms", "30ms", "100ms", "200ms", "400ms", "2s", "15s");
+        String silent = pick(random, "", ", silent: true");
+        return List.of(
+                "crash: " + target + silent + mayLast,
+                "crash: leader" + silent + mayLast,
+                "pause: " + target + lasting,
+                "suspend: " + target + lasting,
+                "slow-node: " + target + by + mayLast,
+                "slow-disk: " + target + by + mayLast,
+                "fail-disk: " + target,
+                "members: " + pick(random, "[1, 2]", "[2, 3]", "[" + node + "]"),
+                "restore: " + node + ", to: 1s ago",
+                "flap: " + target + ", up: 400ms, down: 100ms" + lasting,
+                "jump-clock: " + target + by,
+                "drift-clock: " + target + ", by: " + pick(random, "-30%", "30%"),
+                "partition: [[leader], [others]]" + silent + mayLast,
+                "cut: " + links + silent + mayLast,
+                "flap: " + links + ", up: 400ms, down: 100ms" + lasting,
+                "clog: " + links + lasting,
+                "slow-link: " + links + by + mayLast,
+                "match: any " + links + ", do: " + pick(random, "drop", "duplicate", "hold") + mayLast);
+    }
+
+    private static String pick(Random random, String... values) {
+        return values[random.nextInt(values.length)];
+    }
+
+    @Test
+    void noPairOfFaultsCausesAViolationOrDependsOnTheOrderOfItsLines() {
+        List<String> findings = new ArrayList<>();
+        for (int seed : Seeds.of(1, 20)) {
+            Random random = new Random(seed);
+            int kinds = drawFaults(3, random).size();
+            for (int one = 0; one < kinds; one++) {
+                for (int other = one; other < kinds; other++) {
+                    checkPair(seed, one, other, random).forEach(finding -> findings.add(finding.detail()));
+                }
+            }
+        }
+        assertThat(findings).anyMatch(detail -> detail.contains("answers-in-time"));
+    }
+
+    /** Runs two kinds of fault on a random cluster, and returns the findings. */
+    private static List<Violation> checkPair(int seed, int one, int other, Random random) {
+        int nodes = 3 + random.nextInt(3);
+        int earlyMillis = random.nextInt(4) == 0 ? random.nextInt(30) : 1_000 + random.nextInt(100);
+        List<Integer> millis = new ArrayList<>(List.of(earlyMillis, earlyMillis + 1 + random.nextInt(1_000)));
+        Collections.shuffle(millis, random);
+        String first = "{ at: %dms, %s }".formatted(millis.get(0), drawFaults(nodes, random).get(one));
+        String second = "{ at: %dms, %s }".formatted(millis.get(1), drawFaults(nodes, random).get(other));
+        String faults = first + second;
+        String algorithm = pick(random, "bully", "ring") + ", safety: " + pick(random, "tokens", "leased");
+        if (!faults.contains("members") && random.nextInt(4) == 0) {
+            algorithm = pick(random, "bully, safety: classic", "ring, safety: classic", "database, safety: tokens", "database");
+        }
+        String head = "seed: %d\nuntil: %s\ncluster: { algorithm: %s, nodes: %d }\n"
+                .formatted(seed, faults.contains("for: 12s") ? "25s" : "15s", algorithm, nodes);
+        ScenarioRun.Outcome outcome = run(seed, head, first, second);
+
+        boolean mayNotEnd = algorithm.contains("classic");
+        assertThat(outcome.violations())
+                .as(head + faults)
+                .allMatch(each -> mayNotEnd && each.property().equals("event-limit"));
+        assertThat(run(seed, head, second, first).fingerprint()).as(head + faults).isEqualTo(outcome.fingerprint());
+        return outcome.findings();
+    }
+
+    private static ScenarioRun.Outcome run(int seed, String head, String first, String second) {
+        return new ScenarioRun(ScenarioYaml.read("matrix", head + "faults: [" + first + ", " + second + "]"))
+                .run(Choices.seeded(seed), List.of(), 2 * MOST_EVENTS);
     }
 
     /** A clock that jumps makes a node start an election while another one is under way. */

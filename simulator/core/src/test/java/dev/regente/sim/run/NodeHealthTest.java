@@ -1,0 +1,97 @@
+package dev.regente.sim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.protocol.Rule;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Slow nodes and failed disks excuse a check of liveness where L1 promises nothing, and nowhere else. */
+class NodeHealthTest {
+    private static Scenario scenario(String cluster, String faults, String expect) {
+        return ScenarioYaml.read(
+                "test", "{ until: 25s, cluster: { %s }, faults: [%s], expect: { %s } }".formatted(cluster, faults, expect));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bully    | { at: 1s, fail-disk: 1 }, { at: 2s, crash: leader }                                  | agreed-leader       | the disk of n1 has failed
+            ring     | { at: 1s, slow-node: all, by: 200ms }                                                | agreed-leader       | is so slow
+            bully    | { at: 2s, slow-disk: all, by: 15s, for: 2s }, { at: 2s, crash: leader, for: 1s }     | leader-within-bound | a disk write
+            bully    | { at: 1s, slow-node: all, by: 15s, for: 1s }                                         | agreed-leader       | is so slow
+            database | { at: 1s, slow-disk: 3, by: 2s }                                                     | leader-within-bound | the database
+            """)
+    void lackOfAHealthyMajorityIsAFindingUnlessTheUserExpectsOtherwise(
+            String algorithm, String faults, String property, String reason) {
+        ScenarioRun.Outcome outcome = new ScenarioRun(scenario("algorithm: " + algorithm, faults, "")).run();
+
+        assertThat(outcome.violations()).isEmpty();
+        assertThat(outcome.findings())
+                .anyMatch(each -> each.property().equals(property)
+                        && each.detail().contains("outside the assumptions: answers-in-time")
+                        && each.detail().contains(reason));
+        for (String expect : List.of("eventually: { agreed-leader: 9s }", "always: [" + property + "]")) {
+            assertThat(new ScenarioRun(scenario("algorithm: " + algorithm, faults, expect)).run().held())
+                    .as(expect)
+                    .isFalse();
+        }
+    }
+
+    /** The violation is planted at an event of node 3, after 20 s. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            leader-within-bound   | slow-disk: all, by: 240ms           | true
+            leader-within-bound   | slow-disk: all, by: 245ms           | false
+            leader-within-bound   | slow-node: all, by: 10ms            | true
+            leader-within-bound   | slow-disk: 1, by: 2s                | true
+            leader-within-bound   | slow-disk: [1, 2], by: 2s           | false
+            leader-within-bound   | slow-disk: [1, 2], by: 15s, for: 2s | true
+            leader-within-bound   | slow-disk: [1, 2], by: 2s, for: 17s | false
+            leader-within-bound   | fail-disk: 1                        | true
+            leader-within-bound   | fail-disk: [1, 2]                   | false
+            followed-within-bound | slow-disk: 1, by: 2s                | true
+            followed-within-bound | slow-disk: 3, by: 2s                | false
+            no-votes-when-cut-off | fail-disk: [1, 2]                   | true
+            undisturbed-lead      | slow-node: 1, by: 2s                | true
+            undisturbed-lead      | slow-node: 3, by: 2s                | false
+            terms-bounded         | fail-disk: 1                        | true
+            terms-bounded         | slow-node: 1, by: 2s                | false
+            one-leader-at-a-time  | slow-node: all, by: 2s              | true
+            """)
+    void excuseIsAsNarrowAsTheGuarantee(String property, String fault, boolean isViolation) {
+        Checker planted = (occurrence, world) -> {
+            if (world.now() > 20_000_000_000L && occurrence.node() != null && occurrence.node().number() == 3) {
+                world.violation(property, occurrence.node(), "planted");
+            }
+        };
+
+        assertThat(new ScenarioRun(scenario("", "{ at: 1s, " + fault + " }", ""))
+                        .run(Choices.seeded(1), List.of(planted))
+                        .violations())
+                .hasSize(isViolation ? 1 : 0);
+    }
+
+    /** Without the rule, a leader that hears nothing keeps the others from electing a new one. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{ at: 1s, slow-disk: all, by: 5ms }, { at: 2s, cut: any->leader, silent: true }",
+                "{ at: 1s, slow-disk: 1, by: 2s }, { at: 2s, cut: any->leader, silent: true }",
+                "{ at: 0s, slow-disk: all, by: 1s, for: 11s }, { at: 14s, cut: any->leader, silent: true }"
+            })
+    void missingRuleIsNoticedBesideSlowDisks(String faults) {
+        Scenario scenario = scenario("nodes: 5", faults, "");
+
+        assertThat(new ScenarioRun(scenario).run().violations()).isEmpty();
+        assertThat(new ScenarioRun(new ElectionSystem(Set.of(Rule.HEARTBEATS_STOP)), scenario).run().firstFailure())
+                .startsWith("leader-within-bound");
+    }
+}
