@@ -37,7 +37,8 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
                         + " start them with the same peers" + describeWayOut();
             case AWAITS_FOUNDERS ->
                 "it founds a cluster only when all voters have answered that they are new. It is waiting for " + nodes
-                        + " to start with the same peers";
+                        + " to start with the same peers"
+                        + (settings.disk() == FoundingSettings.Disk.RESTORED ? ", restored from the same backup" : "");
             case AWAITS_VOTERS ->
                 "its settings name other voters than those with which it has run (" + formatIds(plan.voters())
                         + "). The new voters apply once these run with the same peers: " + nodes

@@ -80,7 +80,17 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
                         Kind.UNKNOWN_DISK,
                         "its data directory was wiped or replaced (the old one is known to " + nodes
                                 + "). Restore the old directory, or run " + replace + " on this node"
-                                + (hasNamedElections ? "" : ", or remove this node and add it with a new number"));
+                                + (hasNamedElections ? "" : ", or remove this node and add it with a new number")
+                                + ". But if this node never had another directory, a different cluster of this name"
+                                + " lists its address: remove it there, and do not replace it");
+            case EARLIER_CLUSTER ->
+                new VotingState(
+                        Kind.UNKNOWN_DISK,
+                        "it was restored from a backup, but has met " + nodes + " with data from before the restore."
+                                + " Restore the same backup there too. If you only stop the old nodes, restart the"
+                                + " restored nodes afterwards. If they still wait, stop all nodes, and restore each again."
+                                + " To keep the old cluster instead, move this node's data directory away, and run "
+                                + replace);
             case NEW ->
                 new VotingState(
                         Kind.NEW_DISK,

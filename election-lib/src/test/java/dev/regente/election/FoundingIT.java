@@ -589,6 +589,28 @@ class FoundingIT {
     }
 
     @Test
+    void restoreBesideARunningNodeServesOnceThatIsRestoredToo() throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            start(id, peers(1, 2, 3));
+        }
+        awaitReady(1, 2, 3);
+        awaitNotReady(restore(1, UnaryOperator.identity()), "Restore the same backup there too");
+        AwaitElection.awaitExplanation(restore(2, UnaryOperator.identity()), "n3=connected");
+        restore(3, UnaryOperator.identity());
+        awaitReady(1, 2, 3);
+
+        // A single node that is restored again can still replace its earlier disk.
+        restore(1, node -> node.replacesLostDisk(false));
+        awaitReady(1, 2, 3);
+    }
+
+    private Election restore(int id, UnaryOperator<ElectionBuilder> more) throws Exception {
+        stop(id);
+        Files.move(data(id), Files.createTempDirectory(directory, "earlier").resolve("data"));
+        return start(id, peers(1, 2, 3), node -> more.apply(node.restored()));
+    }
+
+    @Test
     void restoredNodesTakeCorrectedPeers() throws Exception {
         start(1, peers(1), ElectionBuilder::restored);
         awaitReady(1);

@@ -44,9 +44,17 @@ class VotingReportTest {
                         "its data directory is new, and it is waiting to hear from nodes 2 and 3. This is normal on a"
                                 + " first start");
         assertThat(describe(Cause.UNKNOWN, TWO, false).description())
-                .isEqualTo(
-                        "its data directory was wiped or replaced (the old one is known to node 2). Restore the old"
-                                + " directory, or run 'regente node replace' on this node, or remove this node and add it with a new number");
+                .isEqualTo("its data directory was wiped or replaced (the old one is known to node 2). Restore the old"
+                        + " directory, or run 'regente node replace' on this node, or remove this node and add it with a new number."
+                        + " But if this node never had another directory, a different cluster of this name lists its"
+                        + " address: remove it there, and do not replace it");
+    }
+
+    @Test
+    void restoredNodeBesideAnOldOneSaysHowToFinishTheRestore() {
+        assertThat(describe(Cause.EARLIER_CLUSTER, TWO, false).description())
+                .contains("node 2", "Restore the same backup there too", "restart the restored nodes")
+                .doesNotContain("wiped");
     }
 
     @Test

@@ -154,9 +154,11 @@ final class Admission {
                     ? NonVoting.of(Cause.REPLACES_WITH_OTHERS_LOST, silent, 0)
                     : new NonVoting(Cause.REPLACES, silent, silentAndNew, 0, "");
         }
+        boolean isNewCluster = !voter.termRecord().conflicts().earlierDisks().isEmpty();
+        Cause unknown = isNewCluster ? Cause.EARLIER_CLUSTER : Cause.UNKNOWN;
         return knowAnotherDisk.isEmpty()
                 ? NonVoting.of(Cause.NEW, listOtherVotersExcept(knowThisDisk), 0)
-                : NonVoting.of(Cause.UNKNOWN, knowAnotherDisk, node.self().number());
+                : NonVoting.of(unknown, knowAnotherDisk, node.self().number());
     }
 
     /** Returns the voters whose answers would admit this disk; empty if it is admitted, or needs an operator. */

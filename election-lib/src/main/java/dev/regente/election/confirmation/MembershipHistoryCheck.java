@@ -267,7 +267,8 @@ final class MembershipHistoryCheck {
         return voter.termRecord().disk().admitted();
     }
 
-    private boolean isOfEarlierCluster(ElectionMessage message) {
+    /** Returns whether the sender has its disk from before the restore with which this node began. */
+    boolean isOfEarlierCluster(ElectionMessage message) {
         return restored && voter.termRecord().conflicts().earlierDisks().contains(message.identity());
     }
 

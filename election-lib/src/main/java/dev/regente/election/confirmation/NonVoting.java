@@ -38,6 +38,8 @@ public record NonVoting(Cause cause, List<NodeId> nodes, List<NodeId> alsoNew, l
         REPLACES_WITH_OTHERS_LOST,
         /** {@code nodes} know another disk of the node {@code number}. */
         UNKNOWN,
+        /** A node that has begun with a backup has met {@code nodes}, which have their disks from before the restore. */
+        EARLIER_CLUSTER,
         /** A new disk waits for {@code nodes}. */
         NEW,
         /** A node without a disk waits for {@code number} more milliseconds after its start (rule R5). */
@@ -79,6 +81,7 @@ public record NonVoting(Cause cause, List<NodeId> nodes, List<NodeId> alsoNew, l
                 replaces + ", which are lost too, and the rest may not know every term: run node replace --force on"
                         + " one of them";
             case UNKNOWN -> "another disk was node " + number + " before (known to " + nodes + "): run node replace";
+            case EARLIER_CLUSTER -> "begins with a backup: waits until " + nodes + " are restored too";
             case NEW -> "a new disk: waits to hear whether " + nodes + " knew another one";
             case NO_DISK -> "it has no disk, so it waits one lease after its start: " + number + " ms more";
         };

@@ -75,6 +75,14 @@ final class PeerMessages {
             return;
         }
         Body body = message.body();
+        if (historyCheck.isOfEarlierCluster(message)
+                && !voter.termRecord().disk().replacing()) {
+            // Its disk must not become the known one, or this node would refuse the disk that is restored in its place.
+            if (body instanceof Greeting greeting) {
+                admission.handleGreeting(from, greeting);
+            }
+            return;
+        }
         if (body instanceof NewMembers news) {
             if (historyCheck.mayAdopt(from, message)) {
                 boolean isNewer = roles.members.shouldAdopt(news.members());
