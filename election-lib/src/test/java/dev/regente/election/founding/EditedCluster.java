@@ -56,6 +56,8 @@ final class EditedCluster {
         long writeNanos = 3 * MILLI;
         /** The end of the application's log; null if that is empty. */
         FoundingInvariants.Entry last;
+        /** Whether a restore has begun a new cluster since this disk was created. */
+        boolean predatesRestore;
 
         Disk(long identity, FoundingSettings.Disk declared) {
             this.identity = identity;
@@ -75,7 +77,6 @@ final class EditedCluster {
     final Kind kind;
     final boolean isRing;
     final SplittableRandom random;
-    final FoundingInvariants invariants = new FoundingInvariants(this);
     final Map<Integer, EditedNode> running = new TreeMap<>();
     final Map<Integer, Disk> disks = new TreeMap<>();
     /** The machines that have lost a disk. */
@@ -83,6 +84,7 @@ final class EditedCluster {
     /** What has happened at least once, for a test to count. */
     final Set<String> reached = new TreeSet<>();
 
+    FoundingInvariants invariants = new FoundingInvariants(this);
     boolean foundsOnlyWithAll;
     /** How many reports have arrived. */
     long reports;
@@ -151,7 +153,20 @@ final class EditedCluster {
         disk.stores.replaceAll((file, stored) -> file.equals(FoundingKernel.STORE)
                 ? forced.toValue()
                 : TermRecord.fromValue(stored).forceAlone(forced.termFloor(), 0).toValue());
-        invariants.onForced(disk, forced.lineage());
+        invariants.onForced(disk, votes, forced.lineage());
+    }
+
+    /** From now on the promises are those of a new cluster, and the present disks are no part of it. */
+    void beginRestore() {
+        disks.values().forEach(disk -> disk.predatesRestore = true);
+        invariants = new FoundingInvariants(this);
+    }
+
+    /** Gives a machine a new disk with a backup. */
+    void restore(int machine) {
+        stop(machine);
+        note("restore " + machine);
+        disks.put(machine, new Disk(random.nextLong(2, Long.MAX_VALUE), FoundingSettings.Disk.RESTORED));
     }
 
     /** Takes one step of {@code node add} or {@code node remove} at the leader that these voters know. */

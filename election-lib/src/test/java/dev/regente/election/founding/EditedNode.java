@@ -159,7 +159,7 @@ final class EditedNode {
     }
 
     boolean isUnderTest() {
-        return machine < 10;
+        return machine < 10 && !disk.predatesRestore;
     }
 
     boolean hasStoredAll() {

@@ -7,6 +7,8 @@ import dev.regente.election.founding.EditedCluster.Disk;
 import dev.regente.election.founding.EditedCluster.Kind;
 import dev.regente.election.founding.Plan.Hold;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.members.StoredVotes;
+import dev.regente.election.protocol.Configuration.Member;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,7 +29,11 @@ final class FoundingInvariants {
         /** New nodes have founded or joined a second cluster, because no member that they list has answered. */
         FOUNDED_APART,
         /** Voters that force-alone has dropped have elected a leader before they reached the forced node. */
-        DROPPED_VOTERS_LED
+        DROPPED_VOTERS_LED,
+        /** A second cluster was founded, and not told apart from a restored one, which has no lineage. */
+        RESTORED_CLUSTER_UNNOTICED,
+        /** A restored node was no member for the forced node, so it runs on, as a node of a later restore would. */
+        RESTORED_NODE_NOT_DROPPED
     }
 
     /** An entry of the application's log, with all before it. Entries are compared by identity. */
@@ -60,6 +66,9 @@ final class FoundingInvariants {
 
     private final Map<Long, Entry> firstEntries = new HashMap<>();
     private final Set<Disk> dropped = new HashSet<>();
+    /** The forced disk, and the disks that it knew as those of members. */
+    private final Set<Disk> forcedDisks = new HashSet<>();
+
     private Lineage forced = Lineage.UNKNOWN;
     private Entry lastAcknowledged;
 
@@ -71,7 +80,15 @@ final class FoundingInvariants {
         cluster.check(holds || !exemptions.isEmpty(), promise);
     }
 
-    private void exempt(Exemption exemption) {
+    /** Checks a promise that holds even beside a second cluster, unless the first one was restored. */
+    void checkClustersAreToldApart(boolean holds, String promise) {
+        if (!holds) {
+            cluster.check(cluster.kind == Kind.RESTORED && exemptions.contains(Exemption.FOUNDED_APART), promise);
+            exempt(Exemption.RESTORED_CLUSTER_UNNOTICED);
+        }
+    }
+
+    void exempt(Exemption exemption) {
         if (exemptions.add(exemption)) {
             cluster.note("exempt: " + exemption);
             cluster.reached.add("exempt " + exemption);
@@ -79,9 +96,27 @@ final class FoundingInvariants {
     }
 
     /** The operator has accepted the loss of all that this disk lacks. */
-    void onForced(Disk disk, Lineage lineage) {
+    void onForced(Disk disk, StoredVotes votes, Lineage lineage) {
+        forcedDisks.clear();
+        forcedDisks.add(disk);
+        for (Member member : votes.listMembers()) {
+            Disk other = cluster.disks.get(member.id().number());
+            if (other != null
+                    && votes.elections().stream().anyMatch(each -> each.listPeerDisks(member.id()::equals)
+                            .contains(other.identity))) {
+                forcedDisks.add(other);
+            }
+        }
         lastAcknowledged = disk.last;
         forced = lineage;
+    }
+
+    /** Returns whether a node was forced to go on without this restored node, and cannot tell it so. */
+    boolean isRestoredAndUnknownToForcedNode(EditedNode node) {
+        return node.settings.isRestored()
+                && !forced.isUnknown()
+                && Lineage.UNKNOWN.equals(members.get(node.disk))
+                && !forcedDisks.contains(node.disk);
     }
 
     void onDecision(EditedNode node) {
@@ -188,7 +223,7 @@ final class FoundingInvariants {
         if (cluster.kind != Kind.DISKLESS) {
             check(token > lastTokens[election], "tokens grow");
             Long before = lastTokensByLineage.get(election).put(lineage, token);
-            cluster.check(
+            checkClustersAreToldApart(
                     before == null || before < token || !cluster.wiped.isEmpty() || lineage.isUnknown(),
                     "the tokens of one lineage always grow");
         }
@@ -231,9 +266,8 @@ final class FoundingInvariants {
         }
         lastAcknowledged = new Entry(leader.election.token(), newest);
         for (EditedNode each : holders) {
-            boolean mayRepeatLineage =
-                    !exemptions.isEmpty() && (!cluster.wiped.isEmpty() || cluster.kind == Kind.RESTORED);
-            cluster.check(
+            boolean mayRepeatLineage = !exemptions.isEmpty() && !cluster.wiped.isEmpty();
+            checkClustersAreToldApart(
                     each.disk.last == null || each.disk.last.first == lastAcknowledged.first || mayRepeatLineage,
                     "the logs of two clusters never mix");
             each.disk.last = lastAcknowledged;

@@ -30,6 +30,13 @@ class FoundingSimulationTest {
     private static final List<Integer> FIVE = List.of(1, 2, 3, 4, 5);
     private static final List<List<Integer>> STEPS = listSteps();
 
+    /** The share of the random runs that each exemption may excuse. Diskless nodes found anew after each full stop. */
+    private static final Map<Exemption, Integer> MOST_EXCUSED_PERCENT = Map.of(
+            Exemption.FOUNDED_APART, 25,
+            Exemption.DROPPED_VOTERS_LED, 5,
+            Exemption.RESTORED_CLUSTER_UNNOTICED, 2,
+            Exemption.RESTORED_NODE_NOT_DROPPED, 1);
+
     private static EditedCluster found(Kind kind, List<Integer> voters, long seed) {
         EditedCluster cluster = new EditedCluster(kind, seed % 2 == 1, seed);
         new RandomOperator(cluster, seed).restartAll(voters);
@@ -185,7 +192,47 @@ class FoundingSimulationTest {
                 .containsExactly(1, 2);
     }
 
+    /** A lineage that follows from the voters would be that of the first restore, which the forced node has dropped. */
+    @Test
+    void secondRestoreIsNotDroppedByAForcedNodeOfTheFirst() {
+        EditedCluster cluster = found(Kind.RESTORED, THREE, 0);
+        cluster.stopAll();
+        cluster.forceAlone(3);
+        roll(cluster, List.of(3), THREE);
+        cluster.partition(Set.of(3));
+        cluster.beginRestore();
+        cluster.invariants.exempt(Exemption.FOUNDED_APART);
+        List.of(1, 2).forEach(cluster::restore);
+        roll(cluster, List.of(1, 2), THREE);
+        cluster.run(4 * SECOND);
+        cluster.partition(Set.of());
+        assertHold(cluster, 1, Hold.NONE);
+        assertHold(cluster, 2, Hold.NONE);
+        assertThat(cluster.leaders()).hasSize(1);
+    }
+
     // --- sweeps
+
+    @Test
+    @Tag("slow")
+    void restoreMachineByMachineEndsWithALeader() {
+        long firstSeed = LONG ? Seeds.first() : 0;
+        int runs = LONG ? 600 : 40;
+        Map<String, Integer> reached = new TreeMap<>();
+        for (long seed = firstSeed; seed < firstSeed + runs; seed++) {
+            // In the second kind, the old nodes are those of an earlier restore.
+            EditedCluster cluster =
+                    new EditedCluster(seed / 2 % 2 == 0 ? Kind.WITH_LOG : Kind.RESTORED, seed % 2 == 1, seed);
+            new RandomOperator(cluster, seed).restoreOneByOne();
+            cluster.reached.forEach(each -> reached.merge(each, 1, Integer::sum));
+        }
+        System.out.println("restores that reached each state, of " + runs + ": " + reached);
+        assertThat(reached.get("waits for an old node")).isGreaterThan(runs / 3);
+        assertThat(reached.getOrDefault("advice: restore all again", 0)).isLessThan(runs / 6);
+        assertThat(reached)
+                .containsKeys("grown before", "forced before", "old node is only stopped", "AWAITS_FOUNDERS")
+                .containsKeys("restart", "partition", "pause", "slow writes");
+    }
 
     /** Node 3 backs an edit, crashes at each moment in turn, and returns where it reaches only the old voters. */
     @ParameterizedTest
@@ -234,6 +281,9 @@ class FoundingSimulationTest {
         }
         System.out.println("runs that reached each state, of " + runs + ": " + reached);
         assertThat(reached.get("all ready")).isGreaterThan(runs * 9 / 10);
+        MOST_EXCUSED_PERCENT.forEach((exemption, percent) -> assertThat(reached.getOrDefault("exempt " + exemption, 0))
+                .as("runs excused by %s", exemption)
+                .isLessThanOrEqualTo(runs * percent / 100));
         assertThat(reached).containsEntry("leader of election 1", runs / Kind.values().length);
         assertThat(reached)
                 .containsKeys("partition", "pause", "slow writes", "lost disk", "rollback", "second cluster", "force")
@@ -259,6 +309,12 @@ class FoundingSimulationTest {
     })
     void runThatHasFoundADefect(String story, Kind kind, long seed) {
         assertThat(operate(kind, seed)).contains("all ready");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"66384594, RESTORED_CLUSTER_UNNOTICED", "66384596, RESTORED_NODE_NOT_DROPPED"})
+    void restoredClusterMeetsAStatedException(long seed, Exemption exemption) {
+        assertThat(operate(Kind.RESTORED, seed)).contains("exempt " + exemption);
     }
 
     private static Set<String> operate(Kind kind, long seed) {

@@ -55,6 +55,77 @@ final class RandomOperator {
         correctSettings(random.nextInt(3) == 0 ? list : ALL, ALL);
     }
 
+    /**
+     * Restores a backup machine by machine amid faults, while the old nodes run on, and demands a leader in the end. The
+     * last machine may be only stopped, and then the restored nodes are restarted, as they advise.
+     */
+    void restoreOneByOne() {
+        cluster.foundsOnlyWithAll = random.nextBoolean();
+        List<Integer> list = ALL.subList(0, List.of(2, 3, 3, 5).get(random.nextInt(4)));
+        if (random.nextBoolean()) {
+            cluster.reached.add("grown before");
+            restartAll(List.of(1));
+        }
+        restartAll(list);
+        followAdvice(list, false);
+        if (random.nextInt(4) == 0) {
+            cluster.reached.add("forced before");
+            cluster.stopAll();
+            cluster.forceAlone(1);
+            restartAll(list);
+            followAdvice(list, false);
+        }
+        cluster.beginRestore();
+
+        List<Integer> order = new ArrayList<>(list);
+        Collections.shuffle(order, random);
+        boolean leavesOneOut = list.size() > 2 && !cluster.foundsOnlyWithAll && random.nextBoolean();
+        List<Integer> restored = leavesOneOut ? order.subList(1, order.size()) : order;
+        for (int machine : restored) {
+            cluster.restore(machine);
+            cluster.run(random.nextInt(1500) * MILLI);
+            cluster.start(machine, list, false);
+            cluster.run(random.nextInt(random.nextBoolean() ? 700 : 5000) * MILLI);
+            if (cluster.nodes().stream().anyMatch(node -> hasObstacle(node, NonVoting.Cause.EARLIER_CLUSTER))) {
+                cluster.reached.add("waits for an old node");
+            }
+            if (random.nextInt(4) == 0) {
+                cluster.reached.add("restart");
+                cluster.start(list.get(random.nextInt(list.size())), list, false);
+            }
+            injectFault(false);
+        }
+        endFaults();
+        if (leavesOneOut) {
+            cluster.reached.add("old node is only stopped");
+            cluster.stop(order.get(0));
+            restored.forEach(machine -> cluster.start(machine, list, false));
+        }
+        if (!awaitOneLeader(restored)
+                && cluster.nodes().stream()
+                        .anyMatch(node -> node.plan().lineage().isForced())) {
+            // The node has taken a forced member of an earlier restore for one of its own.
+            cluster.check(cluster.kind == Kind.RESTORED, "a restored node disregards members that were not restored");
+            cluster.reached.add("advice: restore all again");
+            restored.forEach(cluster::restore);
+            restored.forEach(machine -> cluster.start(machine, list, false));
+        }
+        cluster.check(awaitOneLeader(restored), "a restore ends with a leader");
+        cluster.check(cluster.invariants.exemptions.isEmpty(), "a restore founds one cluster");
+    }
+
+    /** Returns whether one node leads and these machines are ready, at the latest after 20 s. */
+    private boolean awaitOneLeader(List<Integer> machines) {
+        for (int second = 0; second < 20; second++) {
+            cluster.run(SECOND);
+            if (cluster.leaders().size() == 1
+                    && machines.stream().map(cluster.running::get).allMatch(EditedNode::isReady)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Some voters list only each other, and are cut off from the rest. Chance alone would seldom draw that. */
     private void split(List<Integer> voters) {
         cluster.reached.add("split");
@@ -104,7 +175,7 @@ final class RandomOperator {
                 cluster.start(machine, previous, false);
             }
             cluster.run(random.nextInt(random.nextBoolean() ? 700 : 3500) * MILLI);
-            injectFault();
+            injectFault(true);
         }
     }
 
@@ -115,7 +186,7 @@ final class RandomOperator {
                 && disk.readVotes(EditedCluster.toId(machine)).hasTakenPart();
     }
 
-    private void injectFault() {
+    private void injectFault(boolean mayLoseDisk) {
         int machine = ALL.get(random.nextInt(5));
         int fault = random.nextInt(20);
         if (fault < 4) {
@@ -130,7 +201,7 @@ final class RandomOperator {
             cluster.reached.add("slow writes");
             cluster.note("slow writes on " + machine);
             cluster.disks.get(machine).writeNanos = random.nextInt(10, random.nextBoolean() ? 200 : 900) * MILLI;
-        } else if (fault == 11 && canSpareDisk()) {
+        } else if (fault == 11 && mayLoseDisk && canSpareDisk()) {
             cluster.reached.add("lost disk");
             cluster.wipe(machine);
         }
@@ -147,17 +218,20 @@ final class RandomOperator {
                                         .toList()));
     }
 
-    /** Ends all faults, and checks that equal settings and the advice of the logs make these machines ready voters. */
-    void correctSettings(List<Integer> list, List<Integer> all) {
+    private void endFaults() {
         cluster.partition(Set.of());
         cluster.disks.values().forEach(disk -> disk.writeNanos = 3 * MILLI);
+    }
+
+    /** Ends all faults, and checks that equal settings and the advice of the logs make these machines ready voters. */
+    void correctSettings(List<Integer> list, List<Integer> all) {
+        endFaults();
         restartAll(all);
         if (cluster.invariants.exemptions.contains(Exemption.FOUNDED_APART) && cluster.kind != Kind.DISKLESS) {
             // Only the operator can say which side has the data.
             cluster.run(3 * SECOND);
-            cluster.check(
+            cluster.invariants.checkClustersAreToldApart(
                     cluster.leaders().size() < 2
-                            || cluster.kind == Kind.RESTORED
                             || cluster.leaders().stream()
                                     .noneMatch(each -> each.decision.foreign().isEmpty()),
                     "two leaders with equal settings raise the alarm");
@@ -214,6 +288,10 @@ final class RandomOperator {
                 || (hold == Hold.LEFT_BEHIND
                         && (cluster.kind == Kind.FIXED_ATTACHMENT || cluster.reached.contains("force")))) {
             cluster.reached.add("advice: rejoin empty");
+            cluster.wipe(node.machine);
+        } else if (cluster.invariants.isRestoredAndUnknownToForcedNode(node)) {
+            // No log advises this, but the guarantees do.
+            cluster.invariants.exempt(Exemption.RESTORED_NODE_NOT_DROPPED);
             cluster.wipe(node.machine);
         } else if (hasObstacle(node, NonVoting.Cause.UNKNOWN) && cluster.wiped.contains(node.machine)) {
             replace(node, false);
