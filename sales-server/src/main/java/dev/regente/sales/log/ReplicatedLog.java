@@ -362,6 +362,7 @@ public class ReplicatedLog extends AbstractSalesLog {
             reportUnconfirmedBackup(unconfirmed);
         } else if (notice instanceof ReplicaNotice.BackupConfirmed) {
             unconfirmedBackup = Optional.empty();
+            LOG.info("{}: a majority has begun with the same backup", self);
         } else if (notice instanceof ReplicaNotice.LeaderHeard heard) {
             lastIndex = Math.max(heard.last(), database.appliedIndex());
             freshness.onLeaderHeard(heard, database.appliedIndex());
@@ -379,6 +380,8 @@ public class ReplicatedLog extends AbstractSalesLog {
         unconfirmedBackup = Optional.of(message);
         if (notice.isOverdue()) {
             LOG.error("{}: {}", self, message);
+        } else {
+            LOG.info("{} was restored from a backup, and waits for a majority with the same backup", self);
         }
     }
 

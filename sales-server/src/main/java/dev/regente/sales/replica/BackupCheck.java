@@ -19,8 +19,12 @@ final class BackupCheck {
     private final ReplicaLog log;
     /** The peers whose logs begin at this node's backup. */
     private final TreeSet<NodeId> confirmed = new TreeSet<>();
+    /** The connected peers that have sent something, but no confirmation. */
+    private final TreeSet<NodeId> unconfirmed = new TreeSet<>();
     /** The last coordinator whose entries this node has ignored; null if there is none. */
     private NodeId ignoredCoordinator;
+    /** Whether this node waits for more than absent peers, so that the timer {@link #OVERDUE} was started. */
+    private boolean isInDoubt;
 
     BackupCheck(ReplicaState state) {
         this.state = state;
@@ -52,9 +56,11 @@ final class BackupCheck {
         if (!log.isOnlyBackup() || confirmed.contains(from)) {
             return false;
         }
+        unconfirmed.add(from);
         if (message instanceof ReplicaMessage.FetchCompacted answer
                 && answer.base().equals(log.base())) {
             confirmed.add(from);
+            unconfirmed.remove(from);
         } else if (message instanceof ReplicaMessage.FetchRefused refused
                 && refused.promised() > 0
                 && refused.promised() != refused.term()) {
@@ -69,6 +75,7 @@ final class BackupCheck {
     /** Forgets a peer, because it may come back with another backup, or not at all. */
     void onLinkDown(NodeId peer) {
         confirmed.remove(peer);
+        unconfirmed.remove(peer);
         if (peer.equals(ignoredCoordinator)) {
             ignoredCoordinator = null;
         }
@@ -91,16 +98,20 @@ final class BackupCheck {
             ignoredCoordinator = null;
         }
         boolean waits = log.isOnlyBackup() && (ignoredCoordinator != null || !isConfirmedByMajority());
-        if (waits == state.isBackupUnconfirmed()) {
-            return;
+        if (waits != state.isBackupUnconfirmed()) {
+            state.setBackupUnconfirmed(waits);
+            state.host.publish(
+                    waits
+                            ? new ReplicaNotice.BackupUnconfirmed(log.base(), false)
+                            : new ReplicaNotice.BackupConfirmed());
         }
-        state.setBackupUnconfirmed(waits);
-        if (waits) {
-            state.host.publish(new ReplicaNotice.BackupUnconfirmed(log.base(), false));
-            state.startTimer(OVERDUE, state.config.timing().silence());
-        } else {
-            state.host.publish(new ReplicaNotice.BackupConfirmed());
-            state.host.stopTimer(OVERDUE);
+        if (isInDoubt != (waits && !unconfirmed.isEmpty())) {
+            isInDoubt = !isInDoubt;
+            if (isInDoubt) {
+                state.startTimer(OVERDUE, state.config.timing().silence());
+            } else {
+                state.host.stopTimer(OVERDUE);
+            }
         }
     }
 
@@ -113,6 +124,8 @@ final class BackupCheck {
 
     void saveOrRestoreFields(StateFields fields) {
         fields.nodes("confirmed", confirmed);
+        fields.nodes("unconfirmed", unconfirmed);
+        isInDoubt = fields.flag("inDoubt", isInDoubt);
         ignoredCoordinator = fields.node("ignoredCoordinator", ignoredCoordinator);
     }
 }

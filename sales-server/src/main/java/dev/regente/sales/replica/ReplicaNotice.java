@@ -64,7 +64,7 @@ public sealed interface ReplicaNotice extends Notice {
      * This node was restored from a backup, and a majority or the coordinator has not confirmed that its log begins at
      * the same position. The node cannot lead until {@link BackupConfirmed}.
      *
-     * @param isOverdue false when the wait begins; true, once, when it has lasted too long for a normal start
+     * @param isOverdue false when the wait begins; true when a connected peer has failed to confirm for too long
      */
     record BackupUnconfirmed(Position backup, boolean isOverdue) implements ReplicaNotice {}
 

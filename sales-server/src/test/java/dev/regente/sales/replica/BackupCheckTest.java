@@ -74,6 +74,19 @@ class BackupCheckTest {
     }
 
     @Test
+    void waitIsOverdueOnlyBesideAPeerThatDoesNotConfirm() {
+        node = new TestReplica(5, BACKUP, List.of());
+        assertThat(node.output()).noneMatch(effect -> effect.contains("backup-overdue"));
+        confirm(N2);
+        assertThat(node.output()).noneMatch(effect -> effect.contains("backup-overdue"));
+
+        ReplicaMessage otherBackup = new ReplicaMessage.FetchCompacted(2, new Position(2, 19));
+        assertThat(node.receive(N3, otherBackup)).anyMatch(effect -> effect.startsWith("start backup-overdue"));
+        assertThat(node.receive(N3, otherBackup)).noneMatch(effect -> effect.contains("backup-overdue"));
+        assertThat(node.on(new Event.LinkDown<>(N3))).contains("stop backup-overdue");
+    }
+
+    @Test
     void asksAgainInTheTermOfThePeerButNotForEver() {
         node.receive(N2, new ReplicaMessage.FetchRefused(2, 7));
         assertThat(node.output()).singleElement().asString().startsWith("to n2 Fetch[term=7");
