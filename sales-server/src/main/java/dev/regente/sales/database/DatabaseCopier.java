@@ -22,8 +22,8 @@ public final class DatabaseCopier {
     private DatabaseCopier() {}
 
     /**
-     * Writes a consistent copy of a node's database file. The node may keep the file open and continue to write to it
-     * meanwhile.
+     * Writes a consistent copy of a backup, or of a node's database file with its write-ahead log. The node may keep the
+     * file open and continue to write to it meanwhile.
      *
      * @param target the file to write, which must not exist yet
      * @return the log position of the copy
@@ -36,9 +36,7 @@ public final class DatabaseCopier {
         } catch (IOException e) {
             throw new DatabaseException("cannot write " + target + ": " + DatabaseException.describeReason(e), e);
         }
-        try (Connection connection = DatabaseFile.connect(file, false);
-                StatementRunner copying = new StatementRunner(connection)) {
-            connection.setAutoCommit(true);
+        try (StatementRunner copying = open(file)) {
             copying.executeUpdate("VACUUM INTO ?", target.toString());
         } catch (SQLException e) {
             throw deletePartialCopy(target, new DatabaseException("cannot copy the database to " + target, e));

@@ -50,16 +50,31 @@ final class BackupCommand extends DataFileCommand {
             Position end = includesLog
                     ? UnappliedEntries.createCopyWithLog(data, target)
                     : DatabaseCopier.createCopy(file, target);
+            warnOfEntriesOnlyInLog(file, end);
+            if (end.index() == 0) {
+                return discardEmptyCopy();
+            }
             DatabaseCopier.writeMembers(target, members.format());
             // SQLite does not sync the deletion of its journal, which would undo the copy if it came back.
             AtomicFiles.makeDurable(target.toAbsolutePath().getParent());
-            UnappliedEntries.findWarning(data, end).ifPresent(this::printError);
             return printResult("Wrote a backup up to log entry " + end.index() + " to " + target);
         } catch (DatabaseException | IllegalArgumentException e) {
             return reportFailure(e.getMessage());
         } catch (IOException e) {
             return reportFailure(
                     "cannot read the cluster membership in " + data + ": " + DatabaseException.describeReason(e));
+        }
+    }
+
+    /** An empty backup must not look like a success, or a rotation would replace the good backups with such files. */
+    private int discardEmptyCopy() {
+        String problem = "the database in " + data + " has no log entry: the node is new, has lost its data, or has yet"
+                + " to copy it. Back up a node that is ready. ";
+        try {
+            Files.delete(target);
+            return reportFailure(problem + "No backup was written");
+        } catch (IOException e) {
+            return reportFailure(problem + "Delete " + target + ", which is empty");
         }
     }
 }

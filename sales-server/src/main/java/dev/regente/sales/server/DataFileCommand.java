@@ -1,6 +1,7 @@
 package dev.regente.sales.server;
 
 import dev.regente.sales.database.DatabaseException;
+import dev.regente.sales.replica.Position;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -51,6 +52,13 @@ abstract class DataFileCommand implements Callable<Integer> {
             return Optional.of("there is no " + file);
         } catch (IOException e) {
             return Optional.of("cannot read " + file + ": " + DatabaseException.describeReason(e));
+        }
+    }
+
+    /** Prints a warning if the file is the database of a stopped node whose log goes beyond {@code end}. */
+    final void warnOfEntriesOnlyInLog(Path file, Position end) {
+        if (file.endsWith("sales.db")) {
+            UnappliedEntries.findWarning(file.toAbsolutePath().getParent(), end).ifPresent(this::printError);
         }
     }
 

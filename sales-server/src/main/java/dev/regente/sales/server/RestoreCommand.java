@@ -70,14 +70,14 @@ final class RestoreCommand extends DataFileCommand {
 
     /**
      * Returns whether the path exists and is not an empty directory. An empty directory is acceptable, because an
-     * administrator may have created it for the user that runs the node.
+     * administrator may have created it for the user that runs the node. So is the root of a new volume.
      */
     private static boolean existsAndIsNotEmptyDirectory(Path data) throws IOException {
         if (!Files.isDirectory(data)) {
             return Files.exists(data);
         }
         try (Stream<Path> inside = Files.list(data)) {
-            return inside.findAny().isPresent();
+            return inside.anyMatch(each -> !each.endsWith("lost+found"));
         }
     }
 
@@ -86,7 +86,8 @@ final class RestoreCommand extends DataFileCommand {
         boolean existed = Files.exists(data);
         try {
             PrivateFiles.createDirectories(data);
-            Files.copy(from, part);
+            // A copy of the file alone would lack what is in its write-ahead log.
+            DatabaseCopier.createCopy(from, part);
             DatabaseCopier.endSessions(part);
             BackupMembership members = BackupMembership.parse(DatabaseCopier.readMembers(part));
             DatabaseCopier.writeMembers(part, "");
@@ -97,6 +98,7 @@ final class RestoreCommand extends DataFileCommand {
             AtomicFiles.makePathDurable(data);
             AtomicFiles.replace(part, data.resolve("sales.db"));
             AtomicFiles.makeDurable(data);
+            warnOfEntriesOnlyInLog(from, end);
             return printResult("Restored node " + id + " up to log entry " + end.index()
                     + (members.peers().isEmpty()
                             ? ""

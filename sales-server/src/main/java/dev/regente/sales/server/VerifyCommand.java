@@ -34,10 +34,7 @@ final class VerifyCommand extends DataFileCommand {
             List<String> faults = DatabaseCopier.findIntegrityProblems(file);
             if (faults.isEmpty()) {
                 Position end = DatabaseCopier.readPosition(file);
-                if (file.endsWith("sales.db")) {
-                    UnappliedEntries.findWarning(file.toAbsolutePath().getParent(), end)
-                            .ifPresent(this::printError);
-                }
+                warnOfEntriesOnlyInLog(file, end);
                 return printResult("No problems found. The file contains the log up to entry " + end.index()
                         + ". Sales: " + DatabaseCopier.countSales(file));
             }
