@@ -20,6 +20,7 @@ import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.security.TlsFiles;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.tcp.MeshException;
+import dev.regente.sales.server.StoredSales;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -109,6 +110,13 @@ final class ForceAloneCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    private final boolean isForServer;
+
+    /** Creates the action of {@code regente node} or {@code regente server}, as {@code parent} says. */
+    ForceAloneCommand(String parent) {
+        isForServer = parent.equals("server");
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         try (StoppedNode node = new StoppedNode(data)) {
@@ -133,12 +141,22 @@ final class ForceAloneCommand implements Callable<Integer> {
                     data
                             + " has never taken part in an election, so it is new or was wiped, and lacks the votes and data of the cluster: choose a node that has");
         }
+        // The log of a sales server advises 'regente node force-alone' too.
+        Optional<StoredSales> sales =
+                isForServer || StoredSales.hasDatabase(data) ? Optional.of(StoredSales.read(data)) : Optional.empty();
+        if (node.votes().isUnusedReplacement()
+                && sales.filter(StoredSales::isEmpty).isPresent()) {
+            throw new RefusedException(
+                    data + " has replaced a lost directory, but has never followed a leader and holds"
+                            + " no log entry, so it lacks all sales: choose a node that has them, or restore a backup");
+        }
         List<Member> members = listMembers(node);
         Member self = findSelf(node, members);
         Voters voters = new Voters(members);
         refuseIfClusterRuns(node, voters);
         print(describeLoss(node, voters));
         print(UNKNOWN_RISKS);
+        sales.map(StoredSales::description).ifPresent(this::print);
         if (!isConfirmed) {
             print("Make node " + node.id().number() + " the only voter? Type yes to go on.");
             String answer = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();

@@ -253,7 +253,7 @@ public final class Main {
                         && rest.length > 0
                         && rest[0].equals(ForceAloneCommand.NAME)) {
                     return configureCommandLine(
-                                    new CommandLine(new ForceAloneCommand()), "regente " + name + " " + rest[0])
+                                    new CommandLine(new ForceAloneCommand(name)), "regente " + name + " " + rest[0])
                             .execute(Arrays.copyOfRange(rest, 1, rest.length));
                 }
                 Object instance = isMembersCommand(name, rest) ? new MembersCommand(name) : instantiateCommand(command);

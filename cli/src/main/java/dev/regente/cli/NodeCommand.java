@@ -7,8 +7,10 @@ import dev.regente.election.ElectionStartException;
 import dev.regente.election.Preemption;
 import dev.regente.election.Safety;
 import dev.regente.election.files.AtomicFiles;
+import dev.regente.election.members.StoppedNode;
 import dev.regente.election.picocli.DurationConverter;
 import dev.regente.election.picocli.PreemptionConverter;
+import dev.regente.election.storage.StorageException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
@@ -155,6 +157,7 @@ public final class NodeCommand implements Callable<Integer> {
         if (action != null) {
             int status =
                     new DiskReplacement(election, hasExistingVotes::get, System.out, System.err).awaitReplacement();
+            status = status == ExitCode.OK ? markUnusedReplacement() : status;
             changeDataFilesOwner(node.data, "regente node replace");
             return status;
         }
@@ -172,6 +175,15 @@ public final class NodeCommand implements Callable<Integer> {
             return reportFailure(end.get(), ExitCode.SOFTWARE);
         } catch (InterruptedException | ExecutionException e) {
             return ExitCode.OK;
+        }
+    }
+
+    private int markUnusedReplacement() {
+        try (StoppedNode replaced = new StoppedNode(node.data)) {
+            replaced.markUnusedReplacement();
+            return ExitCode.OK;
+        } catch (StorageException e) {
+            return reportFailure(e.getMessage(), ExitCode.SOFTWARE);
         }
     }
 

@@ -15,7 +15,7 @@ final class Commands {
             collect("regente " + command.name(), new CommandLine(Main.instantiateCommand(command)), all);
             if (command.name().equals("node")) {
                 collect("regente node members", new CommandLine(new MembersCommand("node")), all);
-                collect("regente node force-alone", new CommandLine(new ForceAloneCommand()), all);
+                collect("regente node force-alone", new CommandLine(new ForceAloneCommand("node")), all);
             }
         }
         return all;

@@ -304,7 +304,9 @@ class ForceAloneIT {
         start(1, 1);
         await(() -> output.toString(UTF_8).contains("'regente node force-alone --data"));
         stopAll();
-        run(0, "", "server", "force-alone", "--data", data(1).toString(), "--peers", String.join(",", places), "--yes");
+        String peers = String.join(",", places);
+        assertThat(run(0, "", "server", "force-alone", "--data", data(1).toString(), "--peers", peers, "--yes"))
+                .contains("only for a server with --store");
         startAll(1);
     }
 

@@ -207,6 +207,11 @@ public record TermRecord(
         return new TermRecord(term, null, 0, null, barrierNanos, disk.asAdmitted(), configuration, kept);
     }
 
+    /** Returns this record as a replacement begins with it: with the term, in which it cannot vote, but with no leader. */
+    public TermRecord withoutLeader() {
+        return new TermRecord(promisedTerm, null, 0, null, leaseNanos, disk, configuration, conflicts);
+    }
+
     /** Returns the identities of the disks that this node knows of these peers. */
     public List<Long> listPeerDisks(Predicate<NodeId> peers) {
         return disk.peers.listNodes().stream()

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * The data directory of a stopped node, opened to make that node the only voter (rule F5 in {@code
@@ -88,14 +89,25 @@ public final class StoppedNode implements AutoCloseable {
         long floor = forced.termFloor();
         Store store = voters.isPresent() ? voters.get() : openVoters();
         store.append(List.of(forced.toValue()));
+        rewriteElections((each, votes) -> votes.forceAlone(floor, each.copyId()));
+        return floor;
+    }
 
+    /**
+     * Forgets a leader that the process which has replaced the disk happened to acknowledge, so that the directory is
+     * {@linkplain StoredVotes#isUnusedReplacement unused} until its node has run. A later replacement would forget as much.
+     */
+    public void markUnusedReplacement() throws StorageException {
+        rewriteElections((each, votes) -> votes.withoutLeader());
+    }
+
+    private void rewriteElections(BiFunction<Store, TermRecord, TermRecord> change) throws StorageException {
         Map<Store, List<Value>> byFile = new LinkedHashMap<>();
         elections.forEach((each, votes) -> byFile.computeIfAbsent(each.fileStore(), any -> new ArrayList<>())
-                .add(each.toFileEntry(votes.forceAlone(floor, each.copyId()).toValue())));
+                .add(each.toFileEntry(change.apply(each, votes).toValue())));
         for (var file : byFile.entrySet()) {
             file.getKey().append(file.getValue());
         }
-        return floor;
     }
 
     @Override

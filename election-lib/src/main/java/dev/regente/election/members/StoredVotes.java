@@ -17,11 +17,23 @@ public record StoredVotes(NodeId id, FoundingRecord founding, List<TermRecord> e
      * peer, but neither its votes nor the data.
      */
     public boolean hasTakenPart() {
-        boolean wasForced = founding.lineage().isForced() && founding.voters().isOnly(id);
         boolean isObserver = findChangedMembers()
                 .map(changed -> changed.member(id).filter(self -> !self.votes()).isPresent())
                 .orElse(!founding.voters().contains(id));
-        return findVotedTerm() > 0 || (founding.isFormerMember() && (isObserver || wasForced));
+        return findVotedTerm() > 0 || (founding.isFormerMember() && (isObserver || wasForced()));
+    }
+
+    private boolean wasForced() {
+        return founding.lineage().isForced() && founding.voters().isOnly(id);
+    }
+
+    /** Returns whether the directory has replaced a lost one, and has only taken over the other voters' term since. */
+    public boolean isUnusedReplacement() {
+        return findVotedTerm() > 0
+                && !wasForced()
+                && elections.stream()
+                        .allMatch(each ->
+                                each.ackedLeader() == null && each.disk().copy() == 0);
     }
 
     /** Returns the highest term in which any election of this node has voted. */

@@ -97,11 +97,11 @@ final class UnappliedEntries {
     }
 
     /** Returns 0 for a log that contradicts the database, because a snapshot has then superseded that log. */
-    private static long countAfter(Position applied, ReplicaLog log) {
+    static long countAfter(Position applied, ReplicaLog log) {
         return log.containsOrHasCompacted(applied) ? log.lastIndex() - applied.index() : 0;
     }
 
-    private static ReplicaLog readLog(Path data) throws IOException {
+    static ReplicaLog readLog(Path data) throws IOException {
         try {
             LogHeapCheck.check(data, Runtime.getRuntime().maxMemory());
             return ReplicaLog.fromJournal(Attachment.readRecords(data, "replica", ReplicaLog.STORE));
