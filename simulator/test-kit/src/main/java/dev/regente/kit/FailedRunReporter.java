@@ -36,8 +36,12 @@ final class FailedRunReporter {
     static void warnOnce(String topic, String warning) {
         String test = findCallingTest();
         if (WARNED.add(test + " " + topic)) {
-            System.err.println("WARNING: " + (test.isEmpty() ? "" : test + ": ") + warning);
+            warn(test, warning);
         }
+    }
+
+    static void warn(String test, String warning) {
+        System.err.println("WARNING: " + (test.isEmpty() ? "" : test + ": ") + warning);
     }
 
     /**
@@ -93,7 +97,7 @@ final class FailedRunReporter {
      * Returns the Surefire selector ({@code Class#method}) of the test on this thread's stack, or an empty string if
      * there is none.
      */
-    private static String findCallingTest() {
+    static String findCallingTest() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.filter(FailedRunReporter::isTest).findFirst())
                 .map(frame -> frame.getClassName()

@@ -103,8 +103,7 @@ public final class FaultScenario {
         }
         Map<String, String> idle = result.outcome().idleLines();
         ScenarioGenerator.listRepairs(faultsEndNanos()).forEach(repair -> idle.remove(repair.text()));
-        idle.forEach((line, why) -> FailedRunReporter.warnOnce(
-                line, "NOT CHECKED with seed " + seed() + " (further seeds are not listed): " + line + "; " + why));
+        IdleLineWarnings.addRun(seed(), new ScenarioRun(system, scenario).listLines(), idle);
         return result.observations();
     }
 

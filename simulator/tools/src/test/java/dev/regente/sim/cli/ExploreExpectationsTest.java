@@ -88,6 +88,18 @@ class ExploreExpectationsTest extends CommandTest {
     }
 
     @Test
+    void eventuallyCountsAsCheckedOnlyIfARunEnds() throws IOException {
+        String expect = "eventually: { agreed-leader: 1s }";
+        assertThat(explore(ring(expect), "--strict")).as("%s%s", out, err).isZero();
+        assertThat(out.toString()).contains("without its deadline").doesNotContain("NOT CHECKED");
+
+        Path endless = Files.writeString(
+                folder.resolve("endless.yaml"), "cluster: { nodes: 2, safety: classic }\nexpect: { " + expect + " }");
+        assertThat(explore(endless.toString(), "--strict", "--crashes=0")).isEqualTo(1);
+        assertThat(out.toString()).contains("the search found no run that ends");
+    }
+
+    @Test
     void incompleteSearchFailsOnlyIfItMustBeComplete() throws IOException {
         String scenario = ring("");
 
