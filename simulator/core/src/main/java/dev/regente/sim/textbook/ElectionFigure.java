@@ -29,6 +29,9 @@ public final class ElectionFigure {
     private static final int LINE = 25;
     private static final int MAX_CAPTION_LINES = 26;
 
+    /** A page scales a single round to its column, so a wider margin for labels would shrink the ring. */
+    private static final int MAX_SINGLE_WIDTH = 560;
+
     private final ElectionRounds rounds;
     private final RoundCaptions captions;
     private final List<Integer> nodes;
@@ -88,11 +91,12 @@ public final class ElectionFigure {
      */
     public String drawSingleRound(Round round) {
         SvgWriter drawing = new SvgWriter();
-        new RoundPanel(drawing, round, nodes, styles, narrowestPanel, false).draw(rounds.isRing());
+        int width = Math.min(narrowestPanel, MAX_SINGLE_WIDTH);
+        // Many long labels fit only without the type of their message, which the legend and the caption give.
+        boolean isCrowded = width < narrowestPanel && round.arrows().size() > 2;
+        new RoundPanel(drawing, round, nodes, styles, width, isCrowded).draw(rounds.isRing());
         return drawing.toSvg(
-                narrowestPanel,
-                drawLegend(drawing, RoundPanel.HEIGHT + 24, narrowestPanel, 14),
-                captions.formatHeading(round));
+                width, drawLegend(drawing, RoundPanel.HEIGHT + 24, width, 14), captions.formatHeading(round));
     }
 
     /**

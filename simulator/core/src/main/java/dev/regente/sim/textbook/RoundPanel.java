@@ -32,8 +32,8 @@ final class RoundPanel {
     private final List<Integer> nodes;
     private final Map<String, ArrowStyle> styles;
     private final double width;
-    /** Whether the panel shows a lap. Its heading names the type of the messages, so the labels have only the content. */
-    private final boolean isLap;
+    /** Whether the labels have only the content, as in a lap, whose heading names the type of the messages. */
+    private final boolean hasShortLabels;
 
     private final Point centre;
     private final double radius;
@@ -65,8 +65,8 @@ final class RoundPanel {
             List<Integer> nodes,
             Map<String, ArrowStyle> styles,
             double width,
-            boolean isLap) {
-        this.isLap = isLap;
+            boolean hasShortLabels) {
+        this.hasShortLabels = hasShortLabels;
         this.drawing = drawing;
         this.round = round;
         this.nodes = nodes;
@@ -102,14 +102,14 @@ final class RoundPanel {
         List<Arrow> labelled = new ArrayList<>();
         // The arrows along the ring choose first, because those that skip a node also have the inside.
         List<Curve> inTurn = new ArrayList<>(curves);
-        inTurn.sort(Comparator.comparing(curve -> isLap && !goesToSuccessor(curve.arrow())));
+        inTurn.sort(Comparator.comparing(curve -> hasShortLabels && !goesToSuccessor(curve.arrow())));
         for (Curve curve : inTurn) {
             Arrow arrow = curve.arrow();
-            boolean repeats = !isLap
+            boolean repeats = !hasShortLabels
                     && labelled.stream()
                             .anyMatch(each ->
                                     each.from() == arrow.from() && each.label().equals(arrow.label()));
-            boolean isWanted = isLap
+            boolean isWanted = hasShortLabels
                     || curves.size() <= FEW_ARROWS
                     || !arrow.label().content().isEmpty();
             if (isWanted && !repeats && drawLabel(curve, curves)) {
@@ -227,7 +227,7 @@ final class RoundPanel {
      */
     private boolean drawLabel(Curve curve, List<Curve> all) {
         MessageLabel label = curve.arrow().label();
-        String text = isLap && !label.content().isEmpty() ? label.content() : label.toString();
+        String text = hasShortLabels && !label.content().isEmpty() ? label.content() : label.toString();
         Box best = null;
         List<String> bestLines = List.of();
         double leastCost = Double.MAX_VALUE;
@@ -279,7 +279,7 @@ final class RoundPanel {
         Point left = curve.from().directionTo(curve.tip()).rotatedLeft();
         double clear = (Math.abs(left.x()) * width + Math.abs(left.y()) * height) / 2;
         List<Box> places = new ArrayList<>();
-        if (isLap) {
+        if (hasShortLabels) {
             // Outside the ring, with a corner at the arrow, so that wide labels point away from each other.
             Point corner = curve.pointAt(0.5).plusScaled(left, 8);
             Point diagonal = new Point(

@@ -138,6 +138,29 @@ class TextbookIT extends PlaygroundFixture {
                 .isEqualTo(browser.find("#textbook [data-act=language]").getRect().y);
     }
 
+    private double measure(String selector, String side) {
+        return ((Number) browser.evaluate("document.querySelector(\"" + selector + "\").getBoundingClientRect()." + side))
+                .doubleValue();
+    }
+
+    /** Nodes 6 and 2 are at the left and at the right of both examples. */
+    @Test
+    void pictureIsLargeOnAProjectorAndAboveTheButtonsOnAPhone() {
+        enter();
+        for (String preset : List.of("bully", "ring")) {
+            browser.emulateViewport(1024, 768);
+            select("preset", preset);
+            act("next");
+            assertThat(measure("#book-panel [data-node='2']", "right") - measure("#book-panel [data-node='6']", "left"))
+                    .isGreaterThanOrEqualTo(380);
+
+            browser.emulateViewport(390, 760);
+            browser.executeScript("document.getElementById('book-board').scrollIntoView()");
+            assertThat(measure("#book-panel", "bottom")).isLessThanOrEqualTo(measure("#book-steps", "top"));
+            assertThat(measure("#book-steps", "bottom")).isLessThanOrEqualTo(760);
+        }
+    }
+
     @Test
     void laterEventsAreSharedAsALink() {
         enter();
