@@ -36,7 +36,8 @@ final class IdleLineWarnings implements Store.CloseOnReset {
     /** Does not ask jqwik, whose engine may be missing from the class path. */
     private static boolean isInProperty() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith("net.jqwik.engine.execution.")));
+                .walk(frames ->
+                        frames.anyMatch(frame -> frame.getClassName().startsWith("net.jqwik.engine.execution.")));
     }
 
     @Override

@@ -49,7 +49,8 @@ public final class Assumptions implements Checker {
         roundTripNanos = 2 * maxLatencyNanos(network, Latency::p99Nanos);
         syncNanos = scenario.storage().sync().p99Nanos();
         cluster = scenario.cluster();
-        ownLeaseNanos = cluster.safety().equals("leased") && !cluster.algorithm().equals("database")
+        ownLeaseNanos = cluster.safety().equals("leased")
+                        && !cluster.algorithm().equals("database")
                 ? scenario.times().limitedBy(cluster.restartLeaseNanos(), 0).ownLeaseNanos()
                 : Long.MAX_VALUE;
         String tooSlow = explainTooSlow(0, 0);

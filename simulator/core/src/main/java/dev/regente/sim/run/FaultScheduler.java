@@ -96,12 +96,14 @@ final class FaultScheduler implements Checker {
     }
 
     private void recordFirstHit(FaultEffect effect) {
-        recordFaultEnd(simulation.now(), () -> "the first message hit by "
-                + applied.stream()
-                        .filter(each -> each.effect().equals(effect))
-                        .map(each -> each.fault().text())
-                        .findFirst()
-                        .orElse("a random fault"));
+        recordFaultEnd(
+                simulation.now(),
+                () -> "the first message hit by "
+                        + applied.stream()
+                                .filter(each -> each.effect().equals(effect))
+                                .map(each -> each.fault().text())
+                                .findFirst()
+                                .orElse("a random fault"));
     }
 
     /** Says from which fault the deadlines of written expectations count; empty if there is none. */

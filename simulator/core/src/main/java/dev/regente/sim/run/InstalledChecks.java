@@ -149,7 +149,8 @@ final class InstalledChecks {
                     && when.what().isMoment()
                     && when.what().negated()
                     && !LibrarySettings.predatesRelease010(scenario.cluster())) {
-                reasons.put(when.text(), "a negated moment is true at every other event, so the fault waited for nothing");
+                reasons.put(
+                        when.text(), "a negated moment is true at every other event, so the fault waited for nothing");
             }
         }
         String level = scenario.cluster().safety();

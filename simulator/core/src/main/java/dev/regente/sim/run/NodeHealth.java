@@ -87,13 +87,16 @@ final class NodeHealth implements Checker {
                     case "followed-within-bound", "no-votes-when-cut-off" -> !isUnhealthyNode;
                     case "undisturbed-lead", "warned-before-loss" -> node == null || reachesHealthyQuorum(node);
                     case "terms-bounded", "leader-changes-bounded", "one-leader-once-connected" ->
-                        hasHealthyQuorum() && unhealthy.stream().noneMatch(id -> problems.get(id).isSlow());
+                        hasHealthyQuorum()
+                                && unhealthy.stream()
+                                        .noneMatch(id -> problems.get(id).isSlow());
                     default -> true;
                 };
-        return isPromised 
+        return isPromised
                 ? null
                 : "not a failure; outside the assumptions: " + Assumption.ANSWERS_IN_TIME + ": "
-                        + problems.get(isUnhealthyNode ? node : unhealthy.get(0)).reason();
+                        + problems.get(isUnhealthyNode ? node : unhealthy.get(0))
+                                .reason();
     }
 
     private boolean isUnhealthy(NodeId node) {

@@ -424,7 +424,8 @@ final class FaultFormat {
     private static Fault.Partition createPartition(
             long at, List<List<NodeId>> groups, long heal, long lasting, boolean silent) {
         if (groups.size() < 2) {
-            throw new IllegalArgumentException("a partition needs at least two groups, like [[1, 2], [3]] or [[leader], [others]]");
+            throw new IllegalArgumentException(
+                    "a partition needs at least two groups, like [[1, 2], [3]] or [[leader], [others]]");
         }
         Set<NodeId> seen = new HashSet<>(); // never iterated: its order is undefined
         groups.stream()

@@ -57,8 +57,8 @@ public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
         NodeId from = parseEndpoint(matcher.group(1));
         NodeId to = parseEndpoint(matcher.group(3));
         if (from != null && from.equals(to)) {
-            throw new IllegalArgumentException(
-                    "a link must connect two different nodes; it cannot go from " + formatEndpoint(from) + " to itself");
+            throw new IllegalArgumentException("a link must connect two different nodes; it cannot go from "
+                    + formatEndpoint(from) + " to itself");
         }
         return new LinkPattern(from, to, matcher.group(2).equals("--"));
     }
@@ -94,7 +94,9 @@ public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
      * any->5}.
      */
     public List<NodeId> named() {
-        return Stream.of(from, to).filter(node -> node != null && !node.equals(LEADER)).toList();
+        return Stream.of(from, to)
+                .filter(node -> node != null && !node.equals(LEADER))
+                .toList();
     }
 
     @Override

@@ -24,7 +24,8 @@ public record MessagePattern(String type, LinkPattern links) {
                     + "\" is not a valid message pattern; write it like COORDINATOR 5->2, COORDINATOR, or any 5->2");
         }
         String type = matcher.group(1).equals("any") ? null : matcher.group(1);
-        return new MessagePattern(type, matcher.group(2) == null ? EVERYWHERE : LinkPattern.parseOfFault(matcher.group(2)));
+        return new MessagePattern(
+                type, matcher.group(2) == null ? EVERYWHERE : LinkPattern.parseOfFault(matcher.group(2)));
     }
 
     /** Returns whether the pattern matches the given message. */

@@ -70,7 +70,8 @@ class CombinedFaultsTest {
 
         assertThat(outcome.idleLines()).isEmpty();
         assertThat(outcome.fingerprint())
-                .isEqualTo(run("initial-leader: 2", "{ at: 1s, " + byId + " }", "").fingerprint());
+                .isEqualTo(
+                        run("initial-leader: 2", "{ at: 1s, " + byId + " }", "").fingerprint());
         assertThat(ScenarioYaml.read("x", ScenarioYaml.write(outcome.scenario())))
                 .isEqualTo(outcome.scenario());
     }

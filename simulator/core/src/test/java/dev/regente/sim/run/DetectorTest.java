@@ -153,7 +153,9 @@ class DetectorTest {
                 ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run(Choices.seeded(seed), List.of(watch));
 
                 assertThat(informed).as("seed %d", seed).hasSize(4);
-                assertThat(outcome.report().get("finalLeader")).as("seed %d", seed).isNotNull();
+                assertThat(outcome.report().get("finalLeader"))
+                        .as("seed %d", seed)
+                        .isNotNull();
             }
         }
     }

@@ -140,12 +140,15 @@ class FaultMatrixTest {
         int earlyMillis = random.nextInt(4) == 0 ? random.nextInt(30) : 1_000 + random.nextInt(100);
         List<Integer> millis = new ArrayList<>(List.of(earlyMillis, earlyMillis + 1 + random.nextInt(1_000)));
         Collections.shuffle(millis, random);
-        String first = "{ at: %dms, %s }".formatted(millis.get(0), drawFaults(nodes, random).get(one));
-        String second = "{ at: %dms, %s }".formatted(millis.get(1), drawFaults(nodes, random).get(other));
+        String first = "{ at: %dms, %s }"
+                .formatted(millis.get(0), drawFaults(nodes, random).get(one));
+        String second = "{ at: %dms, %s }"
+                .formatted(millis.get(1), drawFaults(nodes, random).get(other));
         String faults = first + second;
         String algorithm = pick(random, "bully", "ring") + ", safety: " + pick(random, "tokens", "leased");
         if (!faults.contains("members") && random.nextInt(4) == 0) {
-            algorithm = pick(random, "bully, safety: classic", "ring, safety: classic", "database, safety: tokens", "database");
+            algorithm = pick(
+                    random, "bully, safety: classic", "ring, safety: classic", "database, safety: tokens", "database");
         }
         String head = "seed: %d\nuntil: %s\ncluster: { algorithm: %s, nodes: %d }\n"
                 .formatted(seed, faults.contains("for: 12s") ? "25s" : "15s", algorithm, nodes);
@@ -155,7 +158,9 @@ class FaultMatrixTest {
         assertThat(outcome.violations())
                 .as(head + faults)
                 .allMatch(each -> mayNotEnd && each.property().equals("event-limit"));
-        assertThat(run(seed, head, second, first).fingerprint()).as(head + faults).isEqualTo(outcome.fingerprint());
+        assertThat(run(seed, head, second, first).fingerprint())
+                .as(head + faults)
+                .isEqualTo(outcome.fingerprint());
         return outcome.findings();
     }
 

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodeHealthTest {
     private static Scenario scenario(String cluster, String faults, String expect) {
         return ScenarioYaml.read(
-                "test", "{ until: 25s, cluster: { %s }, faults: [%s], expect: { %s } }".formatted(cluster, faults, expect));
+                "test",
+                "{ until: 25s, cluster: { %s }, faults: [%s], expect: { %s } }".formatted(cluster, faults, expect));
     }
 
     @ParameterizedTest
@@ -39,7 +40,9 @@ class NodeHealthTest {
                         && each.detail().contains("outside the assumptions: answers-in-time")
                         && each.detail().contains(reason));
         for (String expect : List.of("eventually: { agreed-leader: 9s }", "always: [" + property + "]")) {
-            assertThat(new ScenarioRun(scenario("algorithm: " + algorithm, faults, expect)).run().held())
+            assertThat(new ScenarioRun(scenario("algorithm: " + algorithm, faults, expect))
+                            .run()
+                            .held())
                     .as(expect)
                     .isFalse();
         }
@@ -68,7 +71,9 @@ class NodeHealthTest {
             """)
     void excuseIsAsNarrowAsTheGuarantee(String property, String fault, boolean isViolation) {
         Checker planted = (occurrence, world) -> {
-            if (world.now() > 20_000_000_000L && occurrence.node() != null && occurrence.node().number() == 3) {
+            if (world.now() > 20_000_000_000L
+                    && occurrence.node() != null
+                    && occurrence.node().number() == 3) {
                 world.violation(property, occurrence.node(), "planted");
             }
         };
@@ -91,7 +96,9 @@ class NodeHealthTest {
         Scenario scenario = scenario("nodes: 5", faults, "");
 
         assertThat(new ScenarioRun(scenario).run().violations()).isEmpty();
-        assertThat(new ScenarioRun(new ElectionSystem(Set.of(Rule.HEARTBEATS_STOP)), scenario).run().firstFailure())
+        assertThat(new ScenarioRun(new ElectionSystem(Set.of(Rule.HEARTBEATS_STOP)), scenario)
+                        .run()
+                        .firstFailure())
                 .startsWith("leader-within-bound");
     }
 }

@@ -279,9 +279,8 @@ final class ExploreCommand extends SimSubcommand {
         coverage.checked().always().forEach(what -> out.println("checked: expect.always: " + what));
         coverage.checked()
                 .eventually()
-                .forEach(goal ->
-                        out.println("checked at the end of each finite run: expect.eventually: " + goal.what()
-                                + " (without its deadline)"));
+                .forEach(goal -> out.println("checked at the end of each finite run: expect.eventually: " + goal.what()
+                        + " (without its deadline)"));
         coverage.unchecked().forEach(goal -> out.println("NOT CHECKED: " + goal));
         if (!result.isComplete()) {
             out.println("NOT COMPLETE: " + result.stopped()

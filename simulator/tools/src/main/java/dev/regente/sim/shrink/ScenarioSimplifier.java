@@ -64,7 +64,8 @@ public final class ScenarioSimplifier {
             if (fault instanceof Fault.Partition cut) {
                 List<List<NodeId>> groups = cut.groups().stream()
                         .map(group -> group.stream()
-                                .filter(node -> nodes.contains(node) || !cut.named().contains(node))
+                                .filter(node ->
+                                        nodes.contains(node) || !cut.named().contains(node))
                                 .toList())
                         .filter(group -> !group.isEmpty())
                         .toList();

@@ -114,8 +114,6 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
         }
         more.addAll(DetectorBounds.listUntriggered(scenario, searched));
         return new ExplorationCoverage(
-                new Expect.Goals(always, eventually, List.of(), List.of(), List.of(), List.of()),
-                more,
-                unused);
+                new Expect.Goals(always, eventually, List.of(), List.of(), List.of(), List.of()), more, unused);
     }
 }
