@@ -339,6 +339,39 @@ class LauncherTest {
         }
     }
 
+    /** The mkdir of uutils can report success although another process has just created the folder. */
+    @ParameterizedTest
+    @CsvSource({"lock, waits, built", "full-21.jsa.making, dev.regente.cli.Main, trained"})
+    @DisabledOnOs(OS.WINDOWS)
+    void lockOfAnotherProcessHoldsEvenIfMkdirSucceeds(String lock, String expected, String work) throws Exception {
+        Path jdk = fakeJdk("21");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\n: >trained\n");
+        Map<String, String> tools = Map.of("mkdir", ":", "mvn", ": >built; exit 1", "sleep", "echo waits; kill $PPID");
+        for (Map.Entry<String, String> tool : tools.entrySet()) {
+            Path script = Files.writeString(dir.resolve(tool.getKey()), "#!/bin/sh\n" + tool.getValue() + "\n");
+            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        if (work.equals("trained")) {
+            Files.createFile(home.resolve("cli/target/built"));
+        }
+        Path owner = Files.createDirectories(home.resolve(".regente/" + lock)).resolve("pid");
+        Files.writeString(owner, ProcessHandle.current().pid() + "\n");
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                jdk + "",
+                "REGENTE_NO_BUILD",
+                "",
+                "REGENTE_WAIT",
+                "1",
+                "PATH",
+                dir + ":" + System.getenv("PATH"));
+
+        assertThat(run(home, environment, "./regente", "key").out()).contains(expected);
+        assertThat(home.resolve(work)).doesNotExist();
+        assertThat(owner).hasContent(String.valueOf(ProcessHandle.current().pid()));
+    }
+
     /** The archive of classes that makes later starts faster takes half a minute on a slow machine. */
     @Test
     @DisabledOnOs(OS.WINDOWS)
