@@ -6,6 +6,10 @@ const ATTEMPT_MILLIS = 4000;
 // The requests that read each sale. A second attempt is costly, so the silence before it is several times as long.
 const READS_EACH_SALE = /^\/api\/(sales\.csv|reports\/(payments|customers|best-seller.*[?&](store|chain)=))/;
 const SLOW_REPORT_FACTOR = 4;
+// A server allows this time for a body, and a second more for each of these bytes. Until then a large body may still be on its way, and
+// a copy would take half of a slow line.
+const MIN_UPLOAD_MILLIS = 5000;
+const BYTES_PER_SECOND = 16000;
 // A request is given up only after this time, so the answer of a slow node is still used.
 const PATIENCE_MILLIS = 30000;
 // The same for a report that reads each sale. It applies only while its node is alive.
@@ -101,9 +105,13 @@ const hasCoordinator = (base, millis) => attempt(base, '/api/cluster', {}, milli
 
 /** The attempts of one request that have no answer so far. */
 class OpenAttempts {
-  /** @param {(base: string, controller: AbortController, onPart: () => void) => Promise<object>} start sends one attempt */
-  constructor(start) {
+  /**
+   * @param {(base: string, controller: AbortController, onPart: () => void) => Promise<object>} start sends one attempt
+   * @param {number} uploadMillis how long an attempt may need to send its body
+   */
+  constructor(start, uploadMillis) {
     this.start = start;
+    this.uploadMillis = uploadMillis;
     this.attempts = [];
     this.sentAt = new Map();
     this.heardAt = -Infinity;
@@ -111,6 +119,11 @@ class OpenAttempts {
 
   get size() {
     return this.attempts.length;
+  }
+
+  /** How much longer an attempt may be sending its body; 0 if none may. */
+  get remainingUploadMillis() {
+    return Math.max(0, ...this.attempts.map((one) => one.uploadedAt - performance.now()));
   }
 
   at(base) {
@@ -122,12 +135,13 @@ class OpenAttempts {
    * may have more dead connections in its pool, so such a second attempt is replaced once the node is reachable.
    */
   sendIfDue(base, silenceMillis, isReachable) {
+    if (this.remainingUploadMillis > 0) return;
     const [first, second] = this.at(base);
     if (first && performance.now() - Math.max(this.sentAt.get(base), this.heardAt) < silenceMillis) return;
     if (second && (second.isReachable || !isReachable)) return;
     second?.controller.abort();
     this.remove(second);
-    const sent = { base, isReachable, isSecond: Boolean(first), controller: new AbortController() };
+    const sent = { base, isReachable, isSecond: Boolean(first), uploadedAt: performance.now() + this.uploadMillis, controller: new AbortController() };
     sent.ended = this.start(base, sent.controller, () => { this.heardAt = performance.now(); }).then((answer) => Object.assign(sent, { answer }), () => sent);
     this.sentAt.set(base, performance.now());
     this.attempts.push(sent);
@@ -159,7 +173,9 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
   if (body) headers['Content-Type'] = isFile ? body.type || 'application/octet-stream' : 'application/json';
   const options = { method, headers, body: body && !isFile ? JSON.stringify(body) : body };
   const url = path + (path.includes('?') ? '&' : '?') + 'forward=true';
-  const patience = Math.max(PATIENCE_MILLIS, millis);
+  const bytes = body ? new Blob([options.body]).size : 0;
+  const uploadMillis = bytes > BYTES_PER_SECOND ? MIN_UPLOAD_MILLIS + bytes * 1000 / BYTES_PER_SECOND : 0;
+  const patience = Math.max(PATIENCE_MILLIS, millis) + uploadMillis;
   const isCostly = READS_EACH_SALE.test(path);
   const limit = isCostly && path.startsWith('/api/reports/') ? REPORT_PATIENCE_MILLIS : patience;
   const round = isFile ? millis : Math.min(millis, ATTEMPT_MILLIS);
@@ -172,7 +188,7 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
   // With this key, a wrong password counts once. Other origins do not allow the header.
   const key = method === 'POST' && path === '/api/session' && crypto.getRandomValues(new Uint32Array(4)).join('-');
   const optionsAt = (base) => (key && base === location.origin ? { ...options, headers: { ...headers, 'Idempotency-Key': key } } : options);
-  const open = new OpenAttempts((base, controller, onPart) => attempt(base, url, optionsAt(base), limit, controller, onPart));
+  const open = new OpenAttempts((base, controller, onPart) => attempt(base, url, optionsAt(base), limit, controller, onPart), uploadMillis);
   signal?.addEventListener('abort', () => open.abortAll());
   let last = new Refusal(0, { reason: 'no-node' });
   // A refusal that the node's other attempt may have caused, while that attempt is awaited.
@@ -185,7 +201,7 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
       const hasTime = performance.now() < Math.min(began + limit, aliveAt + patience);
       if (hasTime && !held && !(isFile && open.size > 0)) open.sendIfDue(asked, repeatAfter, working !== null);
       working = null;
-      let first = await open.next(round / 2);
+      let first = await open.next(open.remainingUploadMillis + round / 2);
       const isAlive = !first && hasCoordinator(asked, round / 2);
       first ??= await open.next(round / 2);
       if (signal?.aborted) break;

@@ -1,6 +1,8 @@
 package dev.regente.sales.client.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.UUID;
 
 /**
@@ -24,6 +26,11 @@ record ApiRequest(
         boolean changes,
         boolean conflictIsFinal,
         UUID idempotencyKey) {
+    /** A server allows this time for a body, and a second more for each {@link #BYTES_PER_SECOND}. */
+    private static final Duration MIN_UPLOAD_TIME = Duration.ofSeconds(5);
+
+    private static final int BYTES_PER_SECOND = 16_000;
+
     ApiRequest(String method, String path, JsonNode body, String token, boolean changes, boolean conflictIsFinal) {
         this(method, path, body, token, changes, conflictIsFinal, null);
     }
@@ -47,6 +54,12 @@ record ApiRequest(
     /** Returns whether the request has a session token, or a body, which may contain a password. */
     boolean carriesSecret() {
         return token != null || body != null;
+    }
+
+    /** Returns the time that a server allows for sending the body, or zero if even a slow line sends it in a second. */
+    Duration uploadTime() {
+        long bytes = body == null ? 0 : body.toString().getBytes(StandardCharsets.UTF_8).length;
+        return bytes > BYTES_PER_SECOND ? MIN_UPLOAD_TIME.plusMillis(bytes * 1000 / BYTES_PER_SECOND) : Duration.ZERO;
     }
 
     /** Returns whether the request sets a password. A second attempt could count as a wrong password, or end new sessions. */

@@ -12,7 +12,8 @@ import java.util.function.LongSupplier;
 /** The attempts of one request that have no response yet. Closing them closes their connections. Not thread-safe. */
 final class OpenAttempts implements AutoCloseable {
     /** A request that was sent to one node. {@code isSecond} tells whether another one was open there. */
-    record Attempt(NodeAddress node, CompletableFuture<HttpResponse<byte[]>> response, boolean isSecond) {}
+    record Attempt(
+            NodeAddress node, CompletableFuture<HttpResponse<byte[]>> response, boolean isSecond, long sentNanos) {}
 
     private final RetryState.Transport transport;
     private final LongSupplier nanoClock;
@@ -32,7 +33,14 @@ final class OpenAttempts implements AutoCloseable {
         }
         Runnable noteActivity = () -> lastActivity.put(node, nanoClock.getAsLong());
         noteActivity.run();
-        open.add(new Attempt(node, transport.sendOnce(node, request, noteActivity), last >= 0));
+        open.add(new Attempt(node, transport.sendOnce(node, request, noteActivity), last >= 0, nanoClock.getAsLong()));
+    }
+
+    /** Returns how much longer an open attempt may be sending a body that takes {@code uploadNanos}; 0 if none may. */
+    long remainingUploadNanos(long uploadNanos) {
+        return open.isEmpty()
+                ? 0
+                : Math.max(0, open.get(open.size() - 1).sentNanos() + uploadNanos - nanoClock.getAsLong());
     }
 
     /** Returns the time since this node was last asked or has last sent data. */

@@ -6,7 +6,7 @@ import java.time.Duration;
  * The deadline, timeout and back-off with which a client retries a request. The client tries the nodes one after
  * another. When every node has failed once, a <em>round</em> is over, and the client pauses before the next round.
  *
- * @param deadline the time from the first attempt until the request fails
+ * @param deadline the time from the first attempt until the request fails, without the time for sending a large body
  * @param attempt how long one node may take to respond before the next node is tried too; a frozen node delays a
  *     request by this time
  * @param firstPause the maximum pause after the first round; the maximum doubles with each further round

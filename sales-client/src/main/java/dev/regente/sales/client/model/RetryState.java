@@ -27,6 +27,9 @@ import java.util.function.LongSupplier;
  * <p>If a node is silent, the next one is asked, but the first attempt stays open. A frozen coordinator has a successor
  * by then. If the search leads back to the silent node, either that node is slow or the connection is dead. The client
  * cannot tell which, so it sends a second attempt on another connection, and uses the response that succeeds first.
+ *
+ * <p>The client cannot see how much of a large body has left the machine, and a copy would take half of a slow line.
+ * So the silence begins only after the {@linkplain ApiRequest#uploadTime time that a server allows for the body}.
  */
 final class RetryState {
     private static final int REDIRECTS_PER_ROUND = 4;
@@ -67,7 +70,11 @@ final class RetryState {
     private final Transport transport;
     private final LongSupplier nanoClock;
     private final OpenAttempts open;
-    private final long endNanos;
+    private final long uploadNanos;
+    private long endNanos;
+
+    /** The limit up to which uploads move {@link #endNanos}: there is time for one to each node. */
+    private final long latestEndNanos;
 
     /** When the search for another coordinator began, or null if it has not begun. */
     private Long searchingSince;
@@ -109,6 +116,9 @@ final class RetryState {
         this.nanoClock = nanoClock;
         this.open = new OpenAttempts(transport, nanoClock);
         this.endNanos = nanoClock.getAsLong() + retries.deadline().toNanos();
+        this.uploadNanos = request.uploadTime().toNanos();
+        this.latestEndNanos =
+                endNanos + uploadNanos * nodes.listInPreferredOrder().size();
         this.target = nodes.firstToTry();
     }
 
@@ -142,6 +152,7 @@ final class RetryState {
                 mayBeDone |= request.changes() && Collections.frequency(open.nodes(), target) > 1;
                 open.send(target, request);
             }
+            awaitUpload();
             open.awaitEnd(Math.min(remainingNanos(), retries.attempt().toNanos()));
             ended = open.removeEnded();
             if (ended == null) {
@@ -176,7 +187,20 @@ final class RetryState {
         return interpretResponse(response, ended.isSecond());
     }
 
+    /** Waits while a body may still be on its way. That time does not count towards the deadline. */
+    private void awaitUpload() throws InterruptedException {
+        long began = nanoClock.getAsLong();
+        long nanos = Math.min(open.remainingUploadNanos(uploadNanos), latestEndNanos - began);
+        if (nanos > 0) {
+            open.awaitEnd(nanos);
+            endNanos += Math.min(nanoClock.getAsLong() - began, latestEndNanos - endNanos);
+        }
+    }
+
     private boolean isAttemptDue() throws InterruptedException {
+        if (open.remainingUploadNanos(uploadNanos) > 0) {
+            return false;
+        }
         int count = Collections.frequency(open.nodes(), target);
         if (count == 0 || request.changesPassword()) {
             return count == 0;

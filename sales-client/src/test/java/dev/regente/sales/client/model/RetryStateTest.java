@@ -2,6 +2,7 @@ package dev.regente.sales.client.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RetryStateTest {
     private static final NodeAddress A = NodeAddress.parse("http://127.0.0.1:1");
     private static final NodeAddress B = NodeAddress.parse("http://127.0.0.1:2");
+    private static final NodeAddress C = NodeAddress.parse("http://127.0.0.1:3");
     private static final long SECOND = 1_000_000_000;
 
     static Stream<Arguments> rows() throws IOException {
@@ -44,15 +46,26 @@ class RetryStateTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("rows")
     void requestEndsAsTheTableSays(String name, String kind, String a, String b, String expected) {
+        String[] upload = kind.split("KB@", -1);
+        boolean hasSize = upload.length > 1;
+        int bytes = hasSize ? Integer.parseInt(upload[0]) * 1000 : 0;
         ApiRequest request =
-                switch (kind) {
+                switch (hasSize ? "sized" : kind) {
+                    case "sized" ->
+                        ApiRequest.forRecordingSales("/api/batches", new TextNode("x".repeat(bytes - 2)), "token");
                     case "sale" -> ApiRequest.forRecordingSales("/api/sales", null, "token");
                     case "batch" -> ApiRequest.forRecordingSales("/api/batches", null, "token");
                     case "password" -> ApiRequest.forWrite("/api/session/password", null, "token");
                     default -> ApiRequest.forRead(kind, "token");
                 };
-        Network network = new Network(Map.of(A, a, B, b));
-        TrustedNodes nodes = new TrustedNodes(b.matches("none|proxy") ? List.of(A) : List.of(A, B));
+        String[] others = b.split(", ", -1);
+        Network network = new Network(
+                Map.of(A, a, B, others[0], C, others.length > 1 ? others[1] : "follower"),
+                bytes,
+                hasSize ? Integer.parseInt(upload[1]) * 1000 : 0);
+        // The client goes through its list backwards.
+        List<NodeAddress> known = others.length > 1 ? List.of(A, C, B) : List.of(A, B);
+        TrustedNodes nodes = new TrustedNodes(b.matches("none|proxy") ? List.of(A) : known);
         RetryPolicy policy = RetryPolicy.withDeadline(Duration.ofSeconds(30));
         RetryState retries = new RetryState(request, nodes, policy, FailoverListener.NONE, network, () -> network.now);
         String outcome;
@@ -65,8 +78,10 @@ class RetryStateTest {
             assertThat(e.outcome()).isEqualTo(mayBeDone ? FailureOutcome.UNKNOWN : FailureOutcome.NOT_DONE);
         }
 
-        assertThat(outcome + " " + network.now / SECOND + "s "
-                        + network.sent.get(A).size())
+        int attempts = hasSize
+                ? network.sent.values().stream().mapToInt(List::size).sum()
+                : network.sent.get(A).size();
+        assertThat(outcome + " " + network.now / SECOND + "s " + attempts)
                 .as(name)
                 .isEqualTo(expected);
         assertThat(network.sent.get(A)).allMatch(CompletableFuture::isDone);
@@ -78,13 +93,33 @@ class RetryStateTest {
         private final Map<NodeAddress, String> scripts;
         private final TreeMap<Long, List<Runnable>> events = new TreeMap<>();
 
-        Network(Map<NodeAddress, String> scripts) {
+        private final List<CompletableFuture<?>> uploads = new ArrayList<>();
+        private final int bodyBytes;
+        private final int bytesPerSecond;
+
+        Network(Map<NodeAddress, String> scripts, int bodyBytes, int bytesPerSecond) {
             this.scripts = scripts;
+            this.bodyBytes = bodyBytes;
+            this.bytesPerSecond = bytesPerSecond;
         }
 
-        private void after(int seconds, Runnable event) {
-            events.computeIfAbsent(now + seconds * SECOND, time -> new ArrayList<>())
+        private void after(double seconds, Runnable event) {
+            events.computeIfAbsent(now + Math.round(seconds * SECOND), time -> new ArrayList<>())
                     .add(event);
+        }
+
+        /** Sends the rest of a body, in steps of a tenth of a second. */
+        private void upload(CompletableFuture<?> response, int rest, long dropNanos, Runnable onArrival) {
+            if (response.isDone() || rest <= 0 || now > dropNanos) {
+                uploads.remove(response);
+                if (rest <= 0) {
+                    onArrival.run();
+                } else {
+                    response.completeExceptionally(new IOException());
+                }
+            } else {
+                after(0.1, () -> upload(response, rest - bytesPerSecond / 10 / uploads.size(), dropNanos, onArrival));
+            }
         }
 
         @Override
@@ -94,22 +129,32 @@ class RetryStateTest {
             assertThat(earlier).filteredOn(attempt -> !attempt.isDone()).hasSizeLessThan(2);
             String[] script = scripts.get(node).split(" ", -1);
             String[] step = (script[Math.min(earlier.size(), script.length - 1)] + "@0").split("@", -1);
-            int seconds = Integer.parseInt(step[1]);
             CompletableFuture<HttpResponse<byte[]>> response = new CompletableFuture<>();
             earlier.add(response);
+            uploads.add(response);
+            upload(
+                    response,
+                    step[0].equals("dead") ? 0 : bodyBytes,
+                    step[0].equals("paused") ? Long.MAX_VALUE : now + 5 * SECOND + bodyBytes * SECOND / 16_000,
+                    () -> respond(step, response, onBytes));
+            return response;
+        }
+
+        private void respond(String[] step, CompletableFuture<HttpResponse<byte[]>> response, Runnable onBytes) {
+            int seconds = Integer.parseInt(step[1]);
             switch (step[0]) {
                 case "cut", "paused" -> {}
                 case "stall" -> onBytes.run();
                 case "dead" -> response.completeExceptionally(new ConnectException());
                 case "reset" -> after(seconds, () -> response.completeExceptionally(new IOException()));
-                case "follower" -> response.complete(new Response(307));
+                case "follower" ->
+                    response.complete(new Response(307, scripts.get(C).equals("follower") ? A : C));
                 case "drip" -> {
                     IntStream.range(0, seconds).forEach(second -> after(second, onBytes));
-                    after(seconds, () -> response.complete(new Response(200)));
+                    after(seconds, () -> response.complete(new Response(200, A)));
                 }
-                default -> after(seconds, () -> response.complete(new Response(Integer.parseInt(step[0]))));
+                default -> after(seconds, () -> response.complete(new Response(Integer.parseInt(step[0]), A)));
             }
-            return response;
         }
 
         @Override
@@ -144,14 +189,20 @@ class RetryStateTest {
             URI uri,
             HttpClient.Version version)
             implements HttpResponse<byte[]> {
-        Response(int status) {
-            this(status, null, Optional.empty(), Optional.empty(), null, HttpClient.Version.HTTP_1_1);
+        Response(int status, NodeAddress coordinator) {
+            this(
+                    status,
+                    null,
+                    Optional.empty(),
+                    Optional.empty(),
+                    coordinator.resolve("/"),
+                    HttpClient.Version.HTTP_1_1);
         }
 
         @Override
         public HttpHeaders headers() {
             return HttpHeaders.of(
-                    Map.of("Location", List.of(A + "/"), "Retry-After", List.of("5")), (name, value) -> true);
+                    Map.of("Location", List.of(uri.toString()), "Retry-After", List.of("5")), (name, value) -> true);
         }
 
         @Override
