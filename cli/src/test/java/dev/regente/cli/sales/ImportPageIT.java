@@ -119,6 +119,25 @@ class ImportPageIT extends PagesFixture {
     }
 
     @Test
+    void pageShowsTheRoleOfEachColumnAndNamesTheUnusedOnes() throws Exception {
+        String roles =
+                "return [...document.querySelectorAll('#import td select')].map((one) => one.selectedOptions[0].text).join('; ')";
+        openImport();
+
+        upload(
+                "roles.csv",
+                "Date (UTC);Time;nome_produto;valor;canal;nome_vendedor\n2024-03-13;01:30;Café;1,00;app;45678901234\n");
+        browser.awaitText("#import .error", "De qual loja");
+        assertThat(browser.executeScript(roles).toString())
+                .startsWith("data (automático); não usada (automático); produto (automático); valor (automático)");
+        choose("#import-store", "martins-1");
+        browser.awaitText("#import", "1 venda", "Colunas não usadas: canal.");
+        assertThat(browser.executeScript(roles))
+                .hasToString("data; usada para ler outras colunas; produto; valor; não usada; vendedor");
+        assertThat(browser.drainConsoleErrors()).isEmpty();
+    }
+
+    @Test
     void fileIsNotSentAgainAfterItsAnswerWasLost() throws Exception {
         openImport();
         browser.executeScript("const real = window.fetch; window.uploads = 0; window.fetch = (url, options) => {"

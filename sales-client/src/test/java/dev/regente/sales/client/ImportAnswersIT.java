@@ -76,6 +76,17 @@ class ImportAnswersIT {
     }
 
     @Test
+    void summaryNamesTheColumnsThatAreNotUsed() throws Exception {
+        String text = "valor;nome_produto;canal\n1,00;Café;app\n2,00;Pão;app\n";
+
+        assertThat(importFile(text).err())
+                .contains("Columns that are not used: canal.")
+                .doesNotContain("nome_produto");
+        assertThat(sales(0).findValuesAsText("product")).containsExactly("Café", "Pão");
+        assertThat(importFile(text, "--dry-run", "--json").out()).contains("\"unusedColumns\":[\"canal\"]");
+    }
+
+    @Test
     void doubtStopsImportWithCountsSumsAndOptions() throws Exception {
         Result stopped = importFile(DOUBTFUL, "--skip-bad", "--all");
         Result programs = importFile(DOUBTFUL, "--json");

@@ -4,21 +4,24 @@ import dev.regente.sales.file.id.SaleIdGenerator;
 import dev.regente.sales.file.id.SuppliedIdTracker;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.file.text.HashedTextList;
+import dev.regente.sales.file.text.TextCounters;
 import dev.regente.sales.table.CellValueCache;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +49,8 @@ public final class DuplicateFinder {
         VOIDED
     }
 
+    private static final Set<SaleField> DETAILS = Set.of(SaleField.PAYMENT, SaleField.CUSTOMER);
+
     private final LocalDate today;
     private final boolean manager;
     private final Consumer<FileSummary.Note> notes;
@@ -62,14 +67,26 @@ public final class DuplicateFinder {
     private final BitSet withoutDetails = new BitSet();
 
     /**
-     * For each content, the number of similar recorded sales that no line has matched yet. The index is that of the
-     * content's first occurrence in {@link #contents}.
+     * Marks the sales that were recorded without a field that releases up to 0.9 did not find in this file. The bits
+     * are indexed like {@link #ids}.
      */
-    private int[] similar;
+    private final Map<SaleField, BitSet> withoutField = new EnumMap<>(SaleField.class);
+
+    /** For each content, the number of similar recorded sales that no line has matched yet. */
+    private final TextCounters similar = new TextCounters(contents);
+
+    /** For each content, the number of recorded sales with an id of the file, apart from those of shifted lines. */
+    private final TextCounters sameCounts = new TextCounters(contents);
+
+    /** Like {@link #sameCounts}, for voided sales. */
+    private final TextCounters voidedCounts = new TextCounters(contents);
+
+    /** For each content, the number of shifted lines that have it. */
+    private final TextCounters shiftedCounts = new TextCounters(contents);
 
     /**
      * Whether the servers have any sale for the stores and days of the file. Without such a sale there is nothing to
-     * search for. So the first one triggers the costly preparation: the generated ids are added to {@link #ids}, and
+     * search for. So the first one triggers the costly preparation: the ids of the file are added to {@link #ids}, and
      * both lists are sorted.
      */
     private boolean serverHasSales;
@@ -85,15 +102,20 @@ public final class DuplicateFinder {
     /** The largest number of days by which a line is shifted. */
     private long maxShiftDays;
 
-    /** For each id, the index of its recorded sale's content, or -1. Null if no line is shifted. */
+    /** For each id, the index of its recorded sale's content, or -1. Null until a file with shifted lines has a recorded id. */
     private int[] recordedContents;
 
     /** The numbers of the shifted lines that are similar to a recorded sale. */
     private final BitSet similarLines = new BitSet();
 
-    /** A shifted line whose id is not recorded, with the index of its own content, and those of all its dates in order. */
-    private record ShiftedLine(
-            int number, LocalDate lastDay, int ownContent, List<Integer> allContents, boolean wasVoided) {}
+    /** The numbers of the shifted lines whose ids are not recorded. */
+    private final BitSet unrecordedLines = new BitSet();
+
+    /** The numbers of those among {@link #unrecordedLines} whose sales were voided. */
+    private final BitSet voidedLines = new BitSet();
+
+    /** Whether any recorded sale has an id or a content of the file. */
+    private boolean hasMatches;
 
     private int lineCount;
     private int sameCount;
@@ -115,9 +137,6 @@ public final class DuplicateFinder {
             contents.add(contentKey(row.withDate(date)));
             long shift = ChronoUnit.DAYS.between(days.apply(row.date()), days.apply(date));
             maxShiftDays = Math.max(maxShiftDays, Math.abs(shift));
-        }
-        if (row.id() != null) {
-            ids.add(row.id());
         }
         return row.date() == null ? today : days.apply(row.date());
     }
@@ -153,53 +172,57 @@ public final class DuplicateFinder {
             boolean idsAreGlobal)
             throws E, IOException {
         wasImported = file.chooseIdSchemeAndDetectReimport(recordedSales, name);
-        similar = new int[contents.size()];
-        int[] sameCounts = new int[contents.size()];
-        int[] voidedCounts = new int[contents.size()];
+        Stream.of(SaleField.PRODUCT, SaleField.PAYMENT)
+                .filter(file.columns()::isFoundByWords)
+                .forEach(field -> withoutField.put(field, new BitSet()));
         for (Map.Entry<String, FileSummary.Sum> store : stores.entrySet()) {
             FileSummary.Sum sum = store.getValue();
             recordedSales.forEachSale(
                     store.getKey(), sum.from().minusDays(maxShiftDays), sum.to().plusDays(maxShiftDays), sale -> {
                         if (!serverHasSales) {
                             serverHasSales = true;
-                            file.forEachGeneratedId(ids::add);
+                            file.moveIdsTo(ids);
                             ids.sort();
                             contents.sort();
-                            recordedContents = maxShiftDays == 0 ? null : new int[ids.size()];
                         }
-                        countMatch(sale, sameCounts, voidedCounts);
+                        countMatch(sale);
                     });
         }
         if (!wasImported && !idsAreGlobal) {
             file.rejectConflictingIds(recordedSales, conflictingId);
         }
-        int[] shiftedCounts = new int[contents.size()];
-        List<ShiftedLine> shifted = recordedContents == null
-                ? List.of()
-                : separateShiftedLines(file, shiftedCounts, sameCounts, voidedCounts);
-        int[] unclaimed = similar.clone();
-        for (int index = 0; index < similar.length; index++) {
-            if (sameCounts[index] + similar[index] + voidedCounts[index] > 0) {
-                int lines = contents.countOccurrences(index) - shiftedCounts[index];
-                changedCount += wasImported ? Math.max(0, sameCounts[index] - lines) : 0;
-                int unmatched = Math.max(0, lines - sameCounts[index]);
-                similar[index] = Math.min(similar[index], unmatched);
-                unclaimed[index] -= similar[index];
-                similarCount += similar[index];
-                voidedCount += Math.min(voidedCounts[index], unmatched - similar[index]);
-            }
+        if (!hasMatches) {
+            return;
         }
-        matchShiftedLines(shifted, unclaimed);
+        ShiftedLines shifted = maxShiftDays == 0 ? new ShiftedLines() : separateShiftedLines(file);
+        matchShiftedLines(shifted, matchUnshiftedLines());
+    }
+
+    /** Leaves in {@link #similar} the sales that lines without other dates take, and returns the remaining ones. */
+    private TextCounters matchUnshiftedLines() {
+        TextCounters unclaimed = new TextCounters(contents);
+        int size = contents.size();
+        for (int content = 0; content < size; content += contents.countOccurrences(content)) {
+            int lines = contents.countOccurrences(content) - shiftedCounts.get(content);
+            changedCount += wasImported ? Math.max(0, sameCounts.get(content) - lines) : 0;
+            int unmatched = Math.max(0, lines - sameCounts.get(content));
+            while (similar.get(content) > unmatched) {
+                similar.decrement(content);
+                unclaimed.increment(content);
+            }
+            similarCount += similar.get(content);
+            voidedCount += Math.min(voidedCounts.get(content), unmatched - similar.get(content));
+        }
+        return unclaimed;
     }
 
     /**
-     * Counts the contents of the shifted lines in {@code shiftedCounts}, and takes these lines out of the other
-     * counts. Returns those that are not recorded, the earliest first. The file is read again, because its generated
-     * ids were not known when its sales were added.
+     * Counts the contents of the shifted lines in {@link #shiftedCounts}, and takes these lines out of the other
+     * counts. Returns those that are not recorded, but have a similar sale on one of their days. The file is read
+     * again, because its generated ids were not known when its sales were added.
      */
-    private List<ShiftedLine> separateShiftedLines(
-            SalesFile file, int[] shiftedCounts, int[] sameCounts, int[] voidedCounts) throws IOException {
-        List<ShiftedLine> lines = new ArrayList<>();
+    private ShiftedLines separateShiftedLines(SalesFile file) throws IOException {
+        ShiftedLines lines = new ShiftedLines();
         file.<RuntimeException>readSales(row -> {
             if (row.otherDates().isEmpty()) {
                 return;
@@ -207,26 +230,27 @@ public final class DuplicateFinder {
             List<String> dates = Stream.concat(Stream.of(row.date()), row.otherDates().stream())
                     .sorted()
                     .toList();
-            List<Integer> all =
-                    dates.stream().map(date -> findContent(row, date)).toList();
-            if (all.contains(-1)) {
+            int[] all = dates.stream().mapToInt(date -> findContent(row, date)).toArray();
+            if (Arrays.stream(all).anyMatch(each -> each < 0)) {
                 return;
             }
-            all.forEach(each -> shiftedCounts[each]++);
+            Arrays.stream(all).forEach(shiftedCounts::increment);
             int id = ids.indexOf(row.id());
             int content = id >= 0 && (recorded.get(id) || voided.get(id)) ? recordedContents[id] : -1;
-            boolean isKnown = all.contains(content);
+            boolean isKnown = Arrays.stream(all).anyMatch(each -> each == content);
             if (isKnown) {
-                int[] counts = recorded.get(id) ? sameCounts : voidedCounts;
-                counts[content] = Math.max(0, counts[content] - 1);
+                (recorded.get(id) ? sameCounts : voidedCounts).decrement(content);
             }
-            if (!isRecorded(row)) {
-                int own = findContent(row, row.date());
-                LocalDate lastDay = days.apply(dates.get(dates.size() - 1));
-                lines.add(new ShiftedLine(row.line(), lastDay, own, content == own ? List.of(own) : all, isKnown));
+            if (id < 0 || !recorded.get(id)) {
+                unrecordedLines.set(row.line());
+                voidedLines.set(row.line(), isKnown);
+                int own = all[dates.indexOf(row.date())];
+                if (Arrays.stream(all).anyMatch(each -> similar.get(each) > 0)) {
+                    LocalDate lastDay = days.apply(dates.get(dates.size() - 1));
+                    lines.add(row.line(), lastDay, own, content == own ? new int[] {own} : all);
+                }
             }
         });
-        lines.sort(Comparator.comparing(ShiftedLine::lastDay));
         return lines;
     }
 
@@ -239,25 +263,22 @@ public final class DuplicateFinder {
      * with one exception: if this file was imported before and nothing else of it is missing, an earlier release has left
      * the line out as a duplicate, and repeating the import must not record it.
      */
-    private void matchShiftedLines(List<ShiftedLine> lines, int[] unclaimed) {
-        BitSet onOwnDay = claimSales(lines, line -> List.of(line.ownContent()), unclaimed.clone());
+    private void matchShiftedLines(ShiftedLines lines, TextCounters unclaimed) {
+        int count = unrecordedLines.cardinality();
+        BitSet onOwnDay = lines.claimSales(unclaimed, line -> false);
         // Voided lines match on another day only if all of them seem to have been recorded again.
-        boolean isComplete = voidedCount == 0
-                && claimSales(lines, ShiftedLine::allContents, unclaimed.clone())
-                                .cardinality()
-                        == lines.size();
-        BitSet onAnyDay = claimSales(
-                lines,
-                line -> line.wasVoided() && !isComplete ? List.of(line.ownContent()) : line.allContents(),
-                unclaimed);
+        boolean isComplete =
+                voidedCount == 0 && lines.claimSales(unclaimed, line -> true).cardinality() == count;
+        BitSet onAnyDay = lines.claimSales(unclaimed, line -> isComplete || !voidedLines.get(line));
         int onOtherDays = onAnyDay.cardinality() - onOwnDay.cardinality();
         boolean wereLeftOut = wasImported
                 && onOtherDays > 0
-                && sameCount + similarCount + voidedCount + lines.size() >= lineCount
-                && lines.stream().allMatch(line -> line.wasVoided() || onAnyDay.get(line.number()));
+                && sameCount + similarCount + voidedCount + count >= lineCount
+                && unrecordedLines.stream().allMatch(line -> voidedLines.get(line) || onAnyDay.get(line));
         similarLines.or(wereLeftOut ? onAnyDay : onOwnDay);
         similarCount += similarLines.cardinality();
-        lines.forEach(line -> voidedCount += line.wasVoided() && !similarLines.get(line.number()) ? 1 : 0);
+        voidedLines.andNot(similarLines);
+        voidedCount += voidedLines.cardinality();
         if (onOtherDays > 0) {
             onAnyDay.andNot(onOwnDay);
             notes.accept(new FileSummary.Note(
@@ -265,32 +286,18 @@ public final class DuplicateFinder {
         }
     }
 
-    /** Returns the numbers of the lines that find a sale. Each takes the earliest, as later lines may need the others. */
-    private static BitSet claimSales(
-            List<ShiftedLine> lines, Function<ShiftedLine, List<Integer>> candidates, int[] unclaimed) {
-        BitSet matched = new BitSet();
-        for (ShiftedLine line : lines) {
-            for (int content : candidates.apply(line)) {
-                if (unclaimed[content] > 0) {
-                    unclaimed[content]--;
-                    matched.set(line.number());
-                    break;
-                }
-            }
-        }
-        return matched;
-    }
-
-    private void countMatch(RecordedSales.Recorded sale, int[] sameCounts, int[] voidedCounts) {
+    private void countMatch(RecordedSales.Recorded sale) {
         int id = ids.indexOf(sale.id());
         int content = contents.indexOf(contentKey(sale.date(), sale.store(), sale.seller(), sale.amount()));
-        if (id >= 0 && recordedContents != null) {
+        hasMatches |= id >= 0 || content >= 0;
+        if (id >= 0 && maxShiftDays > 0) {
+            recordedContents = recordedContents == null ? new int[ids.size()] : recordedContents;
             recordedContents[id] = content;
         }
         if (sale.voided()) {
             if (id >= 0 && content >= 0) {
                 voided.set(id);
-                voidedCounts[content]++;
+                voidedCounts.increment(content);
             } else if (id >= 0 && SaleIdGenerator.isGenerated(sale.id())) {
                 // The id matches but the content does not, so an earlier import read this line with different import
                 // options.
@@ -300,15 +307,15 @@ public final class DuplicateFinder {
         } else if (id >= 0) {
             recorded.set(id);
             conflictingId = SuppliedIdTracker.mayBeReceiptNumber(sale.id()) ? sale.id() : conflictingId;
-            withoutDetails.set(id, !sale.hasDetails());
+            withoutDetails.set(id, Collections.disjoint(sale.fields(), DETAILS));
+            withoutField.forEach((field, sales) -> sales.set(id, !sale.fields().contains(field)));
             sameCount++;
-            if (content >= 0) {
-                sameCounts[content]++;
-            } else if (wasImported) {
+            boolean hasLine = content >= 0 && sameCounts.increment(content);
+            if (wasImported && !hasLine) {
                 changedCount++;
             }
         } else if (content >= 0) {
-            similar[content]++;
+            similar.increment(content);
         }
     }
 
@@ -347,6 +354,9 @@ public final class DuplicateFinder {
                 one = one.withDate(date);
             }
         }
+        for (Map.Entry<SaleField, BitSet> field : withoutField.entrySet()) {
+            one = id >= 0 && field.getValue().get(id) ? one.without(field.getKey()) : one;
+        }
         return Optional.of(id >= 0 && withoutDetails.get(id) ? one.withoutPaymentAndCustomer() : one);
     }
 
@@ -366,8 +376,7 @@ public final class DuplicateFinder {
         if (similarLines.get(row.line())) {
             return Match.SIMILAR;
         }
-        if (row.otherDates().isEmpty() && content >= 0 && similar[content] > 0) {
-            similar[content]--;
+        if (row.otherDates().isEmpty() && content >= 0 && similar.decrement(content)) {
             return Match.SIMILAR;
         }
         return id >= 0 && voided.get(id) ? Match.VOIDED : Match.NEW;

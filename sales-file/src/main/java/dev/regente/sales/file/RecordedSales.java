@@ -1,7 +1,9 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.table.SaleField;
 import java.time.LocalDate;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -16,10 +18,16 @@ public interface RecordedSales<E extends Exception> {
      *
      * @param seller the seller's CPF (Brazilian taxpayer number)
      * @param amount the amount with two decimals, which is negative for a return
-     * @param hasDetails whether the sale has a payment method or a customer
+     * @param fields those of product, payment method and customer that the sale has
      */
     record Recorded(
-            String id, String date, String store, String seller, String amount, boolean voided, boolean hasDetails) {}
+            String id,
+            String date,
+            String store,
+            String seller,
+            String amount,
+            boolean voided,
+            Set<SaleField> fields) {}
 
     /** Returns whether there is a recorded sale with the given id, even if that sale belongs to another seller. */
     boolean hasSale(String id) throws E;

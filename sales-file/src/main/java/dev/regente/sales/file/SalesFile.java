@@ -11,6 +11,7 @@ import dev.regente.sales.file.parse.FormatDetector;
 import dev.regente.sales.file.question.AmbiguityDetector;
 import dev.regente.sales.file.question.AmountColumnDetector;
 import dev.regente.sales.file.question.OptionPreview;
+import dev.regente.sales.file.text.HashedTextList;
 import dev.regente.sales.table.AmountParser;
 import dev.regente.sales.table.ColumnMapping;
 import dev.regente.sales.table.FileContent;
@@ -29,7 +30,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -96,6 +96,7 @@ public final class SalesFile {
     private SuppliedIdTracker suppliedIds;
     private List<ImportQuestion> questions = List.of();
     private List<ColumnBreakdown> breakdowns = List.of();
+    private List<String> unusedColumns = List.of();
 
     /**
      * The generators of sale ids. Generated ids depend on which columns were taken to be the amount, the date and so
@@ -149,6 +150,12 @@ public final class SalesFile {
                     && catalog.onlyStore().isPresent()) {
                 return open(content, options.withStore(catalog.onlyStore().get()), catalog);
             }
+            Optional<ImportOptions> withStore = e.isMissingColumn() && options.store() == null
+                    ? e.columns().flatMap(columns -> chooseColumnByWords(SaleField.STORE, columns, options))
+                    : Optional.empty();
+            if (withStore.isPresent()) {
+                return open(content, withStore.get(), catalog);
+            }
             if (!e.isMissingAmountColumn()) {
                 throw e;
             }
@@ -162,6 +169,20 @@ public final class SalesFile {
         }
     }
 
+    /**
+     * Answers the question for the store or the seller, if exactly one heading has the words of that field. Where nobody
+     * would be asked, the column stays unused: an earlier import of these sales has recorded them under the default.
+     */
+    private static Optional<ImportOptions> chooseColumnByWords(
+            SaleField field, ColumnMapping columns, ImportOptions options) {
+        List<String> answers = columns.findColumnsByWords(field).stream()
+                .map(index -> ImportAnswers.formatColumnRoleAnswer(field, columns.label(index)))
+                .toList();
+        return answers.size() == 1 && !options.answers().assignsRole(field)
+                ? Optional.of(options.withAnswers(options.answers().withAdded(answers)))
+                : Optional.empty();
+    }
+
     static SalesFile openTable(FileContent content, ImportOptions options, StoreAndSellerCatalog catalog)
             throws IOException {
         EnumSet<SaleField> needed =
@@ -169,8 +190,9 @@ public final class SalesFile {
         TableFile file = new TableFile(
                 content, needed, options.sheet(), options.encoding(), options.renamed(), options.answers());
         if (catalog.needsSeller() && options.seller() == null && !file.columns().hasField(SaleField.SELLER)) {
-            throw new UnusableFileException("file-seller")
-                    .withHeadings(file.columns().header());
+            ImportOptions withSeller = chooseColumnByWords(SaleField.SELLER, file.columns(), options)
+                    .orElseThrow(() -> new UnusableFileException("file-seller").withColumns(file.columns()));
+            return openTable(content, withSeller, catalog);
         }
         return new SalesFile(content, file, options, catalog);
     }
@@ -276,6 +298,7 @@ public final class SalesFile {
 
     private void finishCheck(SalesFileScanner<?> pass) throws IOException {
         ambiguityDetector = pass.ambiguityDetector();
+        ambiguityDetector.finishLines();
         OptionPreview preview = preview();
         AmountColumnDetector amounts = ambiguityDetector.amountDetector();
         if (unclearAmount != null && (unclearAmount.isMissingColumn() || !amounts.isChoiceIrrelevant(preview))) {
@@ -291,6 +314,7 @@ public final class SalesFile {
                 ? List.of()
                 : ambiguityDetector.findQuestions(preview, isAmountGiven);
         breakdowns = ambiguityDetector.buildBreakdowns();
+        unusedColumns = pass.findUnusedColumns();
         idGenerators = pass.idGenerators();
         useIdGenerator(idGenerators.get(0));
     }
@@ -315,6 +339,11 @@ public final class SalesFile {
         return breakdowns;
     }
 
+    /** Returns the labels of the columns that are neither recorded nor used to read other columns. */
+    public List<String> unusedColumns() {
+        return unusedColumns;
+    }
+
     /**
      * Returns the answers in {@code given} that make no difference to the sales of this file. An answer is an import
      * option with which the user resolves one of the {@link #questions}. Reads the file once more for each answer.
@@ -327,7 +356,7 @@ public final class SalesFile {
     public void requireAnswers() throws UnusableFileException {
         if (questions.stream().anyMatch(ImportQuestion::stops)) {
             throw new UnusableFileException(NEEDS_ANSWERS)
-                    .withHeadings(file.columns().header())
+                    .withColumns(file.columns())
                     .withQuestions(questions);
         }
     }
@@ -351,14 +380,14 @@ public final class SalesFile {
                             ambiguityDetector.total().toPlainString(),
                             expected.toPlainString(),
                             ambiguityDetector.total().subtract(expected).abs().toPlainString())
-                    .withHeadings(file.columns().header())
+                    .withColumns(file.columns())
                     .withQuestions(found);
         }
     }
 
     private UnusableFileException createIdConflictError(String reason, String id) {
         ColumnMapping columns = file.columns();
-        return new UnusableFileException(reason, columns.heading(SaleField.ID), id).withHeadings(columns.header());
+        return new UnusableFileException(reason, columns.heading(SaleField.ID), id).withColumns(columns);
     }
 
     private void addNotes(SaleVisitor<?> visitor) {
@@ -489,10 +518,13 @@ public final class SalesFile {
     }
 
     /**
-     * Passes the generated id of each line to {@code ids}. An id is generated even for a line that has its own id in
-     * the file, although such a line does not use the generated id.
+     * Adds the ids of this file's sales to a list; call it once. If any sale needs a generated id, that of each line is
+     * added, even if the line has its own id or is no sale.
      */
-    void forEachGeneratedId(Consumer<String> ids) {
-        idGenerator.positions().forEach(place -> ids.accept(SaleIdGenerator.generateId(digest, place)));
+    void moveIdsTo(HashedTextList ids) {
+        suppliedIds.moveIdsTo(ids);
+        if (idGenerator.firstPositionWithoutId() != null) {
+            idGenerator.positions().forEach(place -> ids.add(SaleIdGenerator.generateId(digest, place)));
+        }
     }
 }

@@ -29,11 +29,11 @@ import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -80,9 +80,6 @@ final class SalesFileScanner<E extends Exception> {
     private final TotalLineDetector totals;
     private final RepeatedTableDetector tables = new RepeatedTableDetector();
 
-    /** The column of dates if its heading says UTC, and otherwise -1. */
-    private final int utcColumn;
-
     /** The most recent date in the file, which applies to following lines without a date; null if there is none. */
     private LocalDate dateAbove;
 
@@ -120,7 +117,6 @@ final class SalesFileScanner<E extends Exception> {
         this.ids = ids;
         this.visitor = visitor;
         columns = file.columns();
-        utcColumn = columns.hasTimesInUtc() ? columns.getFirstColumnIndex(SaleField.DATE) : -1;
         idGenerators = idColumns.stream().map(SaleIdGenerator::new).toList();
         detector = new FormatDetector(file);
         parser = new SaleParser(file, catalog, options);
@@ -147,6 +143,24 @@ final class SalesFileScanner<E extends Exception> {
      */
     AmbiguityDetector ambiguityDetector() {
         return ambiguityDetector;
+    }
+
+    /** Returns the labels of the columns that the lines read so far have not needed. */
+    List<String> findUnusedColumns() {
+        Set<Integer> used = new HashSet<>(parser.dateReader().usedColumns());
+        used.addAll(parser.cellValueRules().answeredColumns());
+        used.addAll(format.debitMarkers().keySet());
+        if (options.answers().orderNumberColumn().isPresent() || reportedNotes.contains("order")) {
+            used.add(orders.orderColumn());
+        }
+        if (columns.hasUnitPrices()) {
+            used.add(columns.findQuantityColumn());
+        }
+        return IntStream.range(0, columns.width())
+                .filter(index ->
+                        !used.contains(index) && columns.importedFieldAt(index).isEmpty())
+                .mapToObj(columns::label)
+                .toList();
     }
 
     /** Reads the file up to line {@code lastLine}, and returns the format detected from those lines. */
@@ -217,7 +231,7 @@ final class SalesFileScanner<E extends Exception> {
                     }
                 }
                 case SENTENCE -> tables.endSection(line.text());
-                case SALE -> readSale(line.withTimeIn(utcColumn), id);
+                case SALE -> readSale(parser.dateReader().withTimeOfDateCell(line), id);
             }
         }
     }
@@ -360,12 +374,11 @@ final class SalesFileScanner<E extends Exception> {
 
     private void updateFormatDetection(Table.Line line) {
         String day = parser.fieldText(SaleField.DATE);
-        Optional<ParsedDate> read = day.isEmpty() ? Optional.empty() : parser.parseDate(day);
         if (ids == null && line.fault() == null) {
             String amount = parser.fieldText(SaleField.AMOUNT);
             detector.examineLine(
                     day,
-                    read,
+                    parser.parseDate(day),
                     amount,
                     line.cells(),
                     parser.entryClassifier().hasPaymentMethodAsEntryType(line.cells()));
@@ -378,7 +391,7 @@ final class SalesFileScanner<E extends Exception> {
             splitAmounts += isSplit ? 1 : 0;
         }
         if (format.carriesDatesDown() && !day.isEmpty()) {
-            dateAbove = read.flatMap(date -> date.resolve(format.order())).orElse(null);
+            dateAbove = parser.findDay(format).orElse(null);
         }
     }
 }

@@ -48,6 +48,13 @@ public final class ColumnMapping {
      */
     private final Map<SaleField, Integer> ranks = new EnumMap<>(SaleField.class);
 
+    /**
+     * The columns of products and payment methods that only {@link #findColumnsByWords} finds. They supply a sale's
+     * text. For all checks they stay {@linkplain #unknownColumns unknown}, as in releases up to 0.9, so that they
+     * cause no new question or invalid line.
+     */
+    private final Map<SaleField, List<Integer>> foundByWords = new EnumMap<>(SaleField.class);
+
     private final List<String> header;
     private final List<String> labels;
     private final List<String> names;
@@ -100,6 +107,9 @@ public final class ColumnMapping {
                         !answered.containsKey(i) && indexes.values().stream().noneMatch(found -> found.contains(i)))
                 .boxed()
                 .toList();
+        foundByWords.put(SaleField.PRODUCT, findColumnsByWords(SaleField.PRODUCT));
+        foundByWords.put(SaleField.PAYMENT, findColumnsByWords(SaleField.PAYMENT));
+        foundByWords.values().removeIf(List::isEmpty);
         tills = unknown.stream()
                 .filter(i -> names.get(i).matches(HeadingPatterns.TILL))
                 .toList();
@@ -167,7 +177,7 @@ public final class ColumnMapping {
      */
     private void recordHeaderError(UnusableFileException reason, boolean isAboutAmount) {
         if (refusal == null || (amountUnclear && !isAboutAmount)) {
-            refusal = reason.withHeadings(header);
+            refusal = reason.withColumns(this);
             amountUnclear = isAboutAmount;
         }
     }
@@ -226,7 +236,7 @@ public final class ColumnMapping {
     public UnusableFileException createDebitCreditError() {
         String both = String.join(
                 ", ", indexes.get(SaleField.AMOUNT).stream().map(header::get).toList());
-        return new UnusableFileException("file-debit-credit", both).withHeadings(header);
+        return new UnusableFileException("file-debit-credit", both).withColumns(this);
     }
 
     /** Returns whether a line has both money in and money out, which no single sale or return has. */
@@ -264,7 +274,7 @@ public final class ColumnMapping {
                         ImportAnswers.toDisplayText(header.get(index)),
                         ImportAnswers.formatColumnRoleAnswer(SaleField.DATE, label),
                         ImportAnswers.formatColumnRoleAnswer(null, label))
-                .withHeadings(header);
+                .withColumns(this);
     }
 
     /** Rejects the table if it has a quantity column and its amount column may hold unit prices rather than totals. */
@@ -331,12 +341,41 @@ public final class ColumnMapping {
             String name = (rank < RANKS ? unsplitNames : names).get(i);
             Matcher zone = HeadingPatterns.ZONE.matcher(name);
             boolean zoned = rank % RANKS == 2 && field == SaleField.DATE && zone.matches();
+            boolean isZoneElsewhere = rank == 2 * RANKS - 1
+                    && field == SaleField.DATE
+                    && field.matchesHeading(HeadingPatterns.removeUtc(name));
             if (!answered.containsKey(i)
-                    && (zoned ? field.matchesHeading(zone.group(1)) : field.matchesHeading(name, rank % RANKS))) {
+                    && (isZoneElsewhere
+                            || (zoned
+                                    ? field.matchesHeading(zone.group(1))
+                                    : field.matchesHeading(name, rank % RANKS)))) {
                 found.add(i);
             }
         }
         return found;
+    }
+
+    /** If no column has this field, returns the unknown ones whose headings {@link SaleField#matchesWords match its words}. */
+    public List<Integer> findColumnsByWords(SaleField field) {
+        return unknown.stream()
+                .filter(index -> !hasField(field) && field.matchesWords(names.get(index)))
+                .toList();
+    }
+
+    /** Returns whether the texts of a field come from {@link #textFoundByWords}. */
+    public boolean isFoundByWords(SaleField field) {
+        return foundByWords.containsKey(field);
+    }
+
+    public String textFoundByWords(SaleField field, List<String> cells) {
+        return joinCells(foundByWords.getOrDefault(field, List.of()), cells);
+    }
+
+    /** Returns the field that a column supplies to the sales. Unlike {@link #fieldAt}, this includes those found by words. */
+    public Optional<SaleField> importedFieldAt(int index) {
+        return fieldAt(index).or(() -> foundByWords.keySet().stream()
+                .filter(field -> foundByWords.get(field).contains(index))
+                .findFirst());
     }
 
     /** Returns the role of a column, if it has one. */
@@ -355,17 +394,6 @@ public final class ColumnMapping {
     /** Returns whether some column of the table holds the given field. */
     public boolean hasField(SaleField field) {
         return !indexes.get(field).isEmpty();
-    }
-
-    /** Returns whether the heading of the dates says that their times are in UTC. */
-    public boolean hasTimesInUtc() {
-        Matcher zone = hasField(SaleField.DATE)
-                ? HeadingPatterns.ZONE.matcher(names.get(getFirstColumnIndex(SaleField.DATE)))
-                : null;
-        return zone != null
-                && zone.matches()
-                && !zone.group(2).equals("brt")
-                && (zone.group(3) == null || zone.group(3).matches("0+"));
     }
 
     /**
@@ -482,6 +510,10 @@ public final class ColumnMapping {
             String out = cellAt(cells, found.get(1));
             return !isNonZero(out) ? cellAt(cells, found.get(0)) : out.matches("[-\u2212\u2013(].*") ? out : "-" + out;
         }
+        return joinCells(found, cells);
+    }
+
+    private static String joinCells(List<Integer> found, List<String> cells) {
         return String.join(
                 " / ",
                 found.stream()

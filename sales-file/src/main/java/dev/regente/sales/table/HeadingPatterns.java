@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,6 +26,12 @@ public final class HeadingPatterns {
 
     /** Matches a heading that ends with a time zone, such as {@code Created (UTC)}. */
     static final Pattern ZONE = Pattern.compile("(.+) (utc|gmt|brt|z)(?: (\\d+).*)?");
+
+    /** Matches the part of a heading that names UTC, but not {@code UTC-3}. */
+    private static final Pattern UTC =
+            Pattern.compile("(\\b(in|em) )?\\b(utc|gmt|(?<= )z(?=( 0+)*$))\\b(?! 0*[1-9])( 0+\\b)*");
+
+    private static final Set<String> CONNECTING_WORDS = Set.of("da", "de", "do", "of", "the", "nome", "name");
 
     private static final Pattern REAIS = Pattern.compile("\\(?\\b(r\\$|brl|reais)(?!\\w)\\)?");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
@@ -77,6 +84,23 @@ public final class HeadingPatterns {
     static String normalizeUnsplit(String name) {
         String plain = REAIS.matcher(TextNormalizer.normalize(name)).replaceAll(" ");
         return PUNCTUATION.matcher(plain).replaceAll(" ").strip();
+    }
+
+    /** Returns the words of a normalized heading, apart from connecting words and "name". */
+    static Set<String> findKeyWords(String name) {
+        return Stream.of(name.split(" "))
+                .filter(word -> !CONNECTING_WORDS.contains(word))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns whether a normalized heading says that its times are in UTC. */
+    public static boolean namesUtc(String name) {
+        return UTC.matcher(name).find();
+    }
+
+    /** Returns a normalized heading without the words that name UTC. */
+    public static String removeUtc(String name) {
+        return UTC.matcher(name).replaceAll("").replace("  ", " ").strip();
     }
 
     /** Returns whether a normalized heading says that its amounts are prices of single items. */

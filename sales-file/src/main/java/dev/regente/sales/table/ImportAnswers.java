@@ -237,6 +237,11 @@ public final class ImportAnswers {
         return columnRoles().stream().anyMatch(column -> ColumnLabels.findColumnIndex(header, column.label()) == index);
     }
 
+    /** Returns whether an answer gives this role to some column. */
+    public boolean assignsRole(SaleField role) {
+        return columnRoles().stream().anyMatch(column -> column.role() == role);
+    }
+
     /** Returns the answers about cell values. Each value is in the form of a {@link #toComparisonKey}. */
     public List<Value> valueMeanings() {
         return findAnswersOfType(Value.class);

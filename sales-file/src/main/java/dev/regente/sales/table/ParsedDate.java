@@ -59,6 +59,8 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst, LocalTime utc
     private static final Pattern WEEKDAY_AROUND =
             Pattern.compile("^" + WEEKDAY + "[.,]*\\s+|\\s*[(,]?" + WEEKDAY + "[.)]*$");
 
+    private static final String UTC = "z|utc|gmt|(?:utc|gmt)?[+-]00?(?::?00)?";
+
     /**
      * Matches the time and time zone that may follow a date. Only a time in UTC is converted to the shop's time zone.
      * With any other zone, such as PST or -04:00, the date stays as written.
@@ -66,11 +68,14 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst, LocalTime utc
     private static final Pattern TIME = Pattern.compile(
             "(?:(?<=\\d)t|[\\s,]+(?:(?:as|at|a las?|um|-)\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2}(?:[.,]\\d+)?))?(?:\\s*+(?:min|horas?|hr?s?|uhr)\\b\\.?)?"
                     + "(?:\\s*+([ap])\\.?\\s?m\\.?)?"
-                    + "\\s*+(?:(z|utc|gmt|(?:utc|gmt)?[+-]00?(?::?00)?)|(?:utc|[a-z]{2,3}t)?(?:[+-]\\d{1,2}(?::?\\d{2})?)?)"
+                    + "\\s*+(?:(" + UTC + "|[(\\[](?:" + UTC
+                    + ")[)\\]])|(?:utc|[a-z]{2,3}t)?(?:[+-]\\d{1,2}(?::?\\d{2})?)?)"
                     + "(?:\\s*[(\\[].*)?$");
 
-    private static final Pattern UNZONED = Pattern.compile(
-            "(?i).*\\d[\\sT]+\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\s*[ap]\\.?\\s?m\\.?)?|\\d{5}[.,]\\d+");
+    private static final Pattern UTC_NAME = Pattern.compile("(?i)(?:etc/)?(?:" + UTC + ")");
+
+    /** Matches a date and time without a weekday, the search for which is slow. */
+    private static final Pattern ONLY_NUMBERS = Pattern.compile("[-+/:.,\\d t]*+(?:z|utc)?");
 
     private static final Pattern SERIAL = Pattern.compile("(\\d{5}(?:[.,]\\d+)?)( UTC)?");
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/. ])(\\d{1,2})\\2(\\d{1,2})");
@@ -101,7 +106,9 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst, LocalTime utc
         if (text.length() > MAX_LENGTH) {
             return Optional.empty();
         }
-        text = WEEKDAY_AROUND.matcher(text).replaceAll("");
+        text = ONLY_NUMBERS.matcher(text).matches()
+                ? text
+                : WEEKDAY_AROUND.matcher(text).replaceAll("");
         Matcher time = TIME.matcher(text);
         if (!time.find()) {
             return parseDate(text);
@@ -216,12 +223,7 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst, LocalTime utc
     }
 
     private static LocalDate toLocalDate(LocalDate day, LocalTime hour, ZoneId zone) {
-        return day == null
-                ? null
-                : day.atTime(hour)
-                        .atOffset(ZoneOffset.UTC)
-                        .atZoneSameInstant(zone)
-                        .toLocalDate();
+        return day == null ? null : LocalDate.ofInstant(day.atTime(hour).toInstant(ZoneOffset.UTC), zone);
     }
 
     /** Returns the date that results from the given order of day and month, or empty if that date does not exist. */
@@ -257,9 +259,9 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst, LocalTime utc
         return LocalTime.ofNanoOfDay(Math.min(millis, DAY_MILLIS - 1) * 1_000_000);
     }
 
-    /** Appends "UTC" to a date and time that has no time zone. Any other text is returned unchanged. */
-    public static String appendUtcIfUnzoned(String written) {
-        return written.length() <= MAX_LENGTH && UNZONED.matcher(written).matches() ? written + " UTC" : written;
+    /** Returns whether a cell of a column of time zones names UTC. */
+    public static boolean isUtc(String zone) {
+        return UTC_NAME.matcher(zone).matches();
     }
 
     /**
@@ -284,6 +286,6 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst, LocalTime utc
             String time = serial.group(2) == null ? "" : " " + timeOfSerial(number) + " UTC";
             return isSerialDate(number) ? parseAsWritten(ofSerial(number, since1904) + time) : Optional.empty();
         }
-        return parseAsWritten(written.matches("\\d{7}") ? "0" + written : written);
+        return parseAsWritten(written.length() == 7 && written.matches("\\d{7}") ? "0" + written : written);
     }
 }

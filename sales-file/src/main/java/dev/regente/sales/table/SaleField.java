@@ -3,6 +3,8 @@ package dev.regente.sales.table;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The roles that a column of a table of sales can have, and the headings that identify each role. A constant lists its
@@ -114,6 +116,7 @@ public enum SaleField {
     private final Pattern headingPattern;
 
     private final Set<String> joinedNames;
+    private final Set<Set<String>> keyWords;
 
     SaleField(String names, String alternativeNames) {
         this(names, alternativeNames, "");
@@ -123,6 +126,9 @@ public enum SaleField {
         this.names = Set.of(names.split(", "));
         this.alternativeNames = Set.of(alternativeNames.split(",\\s*"));
         joinedNames = Set.copyOf(List.of(alternativeNames.replace(" ", "").split(",\\s*")));
+        keyWords = Stream.concat(this.names.stream(), this.alternativeNames.stream())
+                .map(HeadingPatterns::findKeyWords)
+                .collect(Collectors.toUnmodifiableSet());
         this.headingPattern = Pattern.compile(headingPattern.replace("\n", ""));
     }
 
@@ -148,6 +154,14 @@ public enum SaleField {
     private boolean isFallbackName(String name) {
         return (this == AMOUNT && OTHER_AMOUNTS.matcher(name).matches())
                 || ((this == AMOUNT || this == DATE) && joinedNames.contains(name));
+    }
+
+    /**
+     * Returns whether a heading has the words of a primary or alternative name in any order, apart from connecting words
+     * and "name". So {@code produto nome} is like {@code nome do produto}.
+     */
+    boolean matchesWords(String name) {
+        return keyWords.contains(HeadingPatterns.findKeyWords(name));
     }
 
     /** Returns whether a heading identifies this field at any rank. */

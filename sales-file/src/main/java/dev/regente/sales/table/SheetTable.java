@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +46,12 @@ final class SheetTable implements Table {
     private static final Pattern FORMAT_LITERALS = Pattern.compile("\"[^\"]*+\"|\\[[^\\[\\]]*+]|\\\\.|_.|\\*.");
     private static final Pattern TWO_DECIMALS = Pattern.compile("0[.]00(?![0#?])");
 
+    /** The text of a cell that the {@link StrictWorkbookConverter} has turned into a number. */
+    private static final Pattern ISO_DATE_OR_TIME = Pattern.compile("(\\d{4}-\\d\\d-|\\d\\d:)\\d\\d.*");
+
+    /** Spreadsheets count days from 1899 or 1904, and may write a time without a date on that first day. */
+    private static final int FIRST_YEAR = 1905;
+
     /** The maximum number of characters in a row: enough for Excel's longest cell plus the other cells of a sale. */
     private static final int MAX_ROW_LENGTH = 40_000;
 
@@ -71,8 +80,9 @@ final class SheetTable implements Table {
 
     /** A workbook that has passed {@link WorkbookValidator} and is therefore safe to open. */
     static final class CheckedWorkbook {
-        private final FileContent file;
-        private final WorkbookValidator check;
+        private FileContent file;
+        private WorkbookValidator check;
+        private boolean isConverted;
         private final Set<String> checkedSheets = new HashSet<>();
 
         CheckedWorkbook(FileContent file) throws IOException {
@@ -101,7 +111,12 @@ final class SheetTable implements Table {
                 Sheet sheet =
                         workbook.findSheet(name).orElseThrow(() -> new UnusableFileException("file-sheet", name, ""));
                 if (!checkedSheets.contains(name)) {
-                    check.checkSheet(sheet.getId());
+                    boolean isStrict = sheet.getId() == null || check.checkSheet(sheet.getId());
+                    if (isStrict) {
+                        workbook.close();
+                        convert();
+                        return openSheet(name);
+                    }
                     checkedSheets.add(name);
                 }
                 return new SheetTable(workbook, sheet, file.limits());
@@ -109,6 +124,16 @@ final class SheetTable implements Table {
                 workbook.close();
                 throw toUnusableFileException(e);
             }
+        }
+
+        private void convert() throws IOException {
+            if (isConverted) {
+                throw new UnusableFileException("file-workbook");
+            }
+            isConverted = true;
+            file = StrictWorkbookConverter.convert(file);
+            check = new WorkbookValidator(file);
+            checkedSheets.clear();
         }
     }
 
@@ -174,6 +199,11 @@ final class SheetTable implements Table {
 
     private String formatCell(Cell cell, Consumer<LocalTime> onTime) {
         Object value = cell.getValue();
+        if (value == null
+                && cell.getRawValue() != null
+                && ISO_DATE_OR_TIME.matcher(cell.getRawValue()).matches()) {
+            return formatIsoCell(cell.getRawValue(), onTime);
+        }
         if (value == null) {
             // A formula without a cached result must not look like an empty cell.
             return cell.getType() == CellType.FORMULA ? "=" + cell.getFormula() : "";
@@ -197,6 +227,17 @@ final class SheetTable implements Table {
             exact = exact.setScale(2, RoundingMode.HALF_UP);
         }
         return exact.signum() == 0 ? "0" : exact.stripTrailingZeros().toPlainString();
+    }
+
+    /** Formats a cell in ISO form like any other date cell. A time alone, or with a zone, stays as it is written. */
+    private static String formatIsoCell(String text, Consumer<LocalTime> onTime) {
+        try {
+            LocalDateTime time = LocalDateTime.parse(text);
+            onTime.accept(time.toLocalTime().truncatedTo(ChronoUnit.MILLIS));
+            return (time.getYear() < FIRST_YEAR ? time.toLocalTime() : time.toLocalDate()).toString();
+        } catch (DateTimeParseException e) {
+            return text;
+        }
     }
 
     /** Returns whether a format is a built-in date format, or shows a day or a year. */

@@ -230,10 +230,10 @@ public final class TableFile {
             if (ColumnLabels.findColumnIndex(header, label) < 0) {
                 throw new UnusableFileException(
                                 "file-no-column", ImportAnswers.toDisplayText(label), joinHeadings(header))
-                        .withHeadings(header);
+                        .withColumns(mapColumns(header));
             }
         }
-        ColumnMapping found = new ColumnMapping(header, applyRenames(header), answers.columnRoles());
+        ColumnMapping found = mapColumns(header);
         if (found.headerError().isPresent() && !found.isAmountUnclear()) {
             throw found.headerError().get();
         }
@@ -241,6 +241,16 @@ public final class TableFile {
             throw createMissingColumnsError(header, found::hasField);
         }
         return found;
+    }
+
+    /** Assigns the roles, without the answers that name no column of this header. */
+    private ColumnMapping mapColumns(List<String> header) {
+        return new ColumnMapping(
+                header,
+                applyRenames(header),
+                answers.columnRoles().stream()
+                        .filter(answer -> ColumnLabels.findColumnIndex(header, answer.label()) >= 0)
+                        .toList());
     }
 
     /**
@@ -332,7 +342,7 @@ public final class TableFile {
                         ? UnusableFileException.NO_STORE_COLUMN
                         : UnusableFileException.NO_HEADER;
         String more = sheets.size() > 1 ? " (--sheet: " + String.join(", ", sheets) + ")" : "";
-        return new UnusableFileException(reason, joinHeadings(header) + more).withHeadings(header);
+        return new UnusableFileException(reason, joinHeadings(header) + more).withColumns(mapColumns(header));
     }
 
     private static String joinHeadings(List<String> header) {

@@ -2,6 +2,7 @@ package dev.regente.sales.table;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Thrown when a file cannot be imported at all. The client and the web page turn {@link #messageKey} and
@@ -22,7 +23,7 @@ public final class UnusableFileException extends IOException {
 
     private final String messageKey;
     private final transient List<String> arguments;
-    private transient List<String> headings = List.of();
+    private transient ColumnMapping columns;
     private transient List<ImportQuestion> questions = List.of();
 
     /**
@@ -37,10 +38,15 @@ public final class UnusableFileException extends IOException {
         this.arguments = List.of(arguments);
     }
 
-    /** Attaches the column headings of the file, and returns this exception. */
-    public UnusableFileException withHeadings(List<String> found) {
-        headings = List.copyOf(found);
+    /** Attaches the columns of the file, and returns this exception. */
+    public UnusableFileException withColumns(ColumnMapping found) {
+        columns = found;
         return this;
+    }
+
+    /** Returns the roles that were found for the {@link #headings}, if there are any. */
+    public Optional<ColumnMapping> columns() {
+        return Optional.ofNullable(columns);
     }
 
     /**
@@ -48,7 +54,7 @@ public final class UnusableFileException extends IOException {
      * the store and so on. For any other problem, returns an empty list.
      */
     public List<String> headings() {
-        return headings;
+        return columns == null ? List.of() : columns.header();
     }
 
     /** Attaches the questions that the user must answer to make the file usable, and returns this exception. */
@@ -65,7 +71,7 @@ public final class UnusableFileException extends IOException {
                         arguments.get(0),
                         question.choices().get(0).answers().get(0))
                 : this;
-        return error.withHeadings(headings).withQuestions(List.of(question));
+        return error.withColumns(columns).withQuestions(List.of(question));
     }
 
     public List<ImportQuestion> questions() {

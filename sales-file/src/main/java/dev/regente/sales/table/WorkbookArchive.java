@@ -32,7 +32,7 @@ final class WorkbookArchive implements Closeable {
      * The maximum size of one XML tag, text or comment. It is large enough for the longest cell text that Excel allows,
      * even if every character is escaped.
      */
-    private static final int MAX_TOKEN_BYTES = 512 << 10;
+    static final int MAX_TOKEN_BYTES = 512 << 10;
 
     private static final int MAX_DEPTH = 64;
     private static final int MAX_ATTRIBUTES = 200;
@@ -71,15 +71,34 @@ final class WorkbookArchive implements Closeable {
                 .filter(entry -> entry.getName().equalsIgnoreCase(wanted))
                 .toList();
         for (ZipArchiveEntry entry : found) {
-            if (found.size() > 1 || (entry.getMethod() != ZipEntry.DEFLATED && entry.getMethod() != ZipEntry.STORED)) {
+            if (found.size() > 1) {
                 throw new UnusableFileException("file-workbook");
             }
-            try (SizeLimitedStream in = new SizeLimitedStream(zip.getInputStream(entry))) {
+            try (SizeLimitedStream in = new SizeLimitedStream(readableContent(entry), MAX_TOKEN_BYTES)) {
                 parse(in, events);
             } catch (XMLStreamException e) {
                 throw new IOException(e);
             }
         }
+    }
+
+    List<String> listXmlParts() {
+        return Collections.list(zip.getEntries()).stream()
+                .map(ZipArchiveEntry::getName)
+                .filter(name -> name.matches("(?i).*[.](xml|rels)"))
+                .toList();
+    }
+
+    /** Opens a part to read its bytes. The caller must limit the size of its tags. */
+    InputStream openPart(String name) throws IOException {
+        return new SizeLimitedStream(readableContent(zip.getEntry(name)), Long.MAX_VALUE);
+    }
+
+    private InputStream readableContent(ZipArchiveEntry entry) throws IOException {
+        if (entry.getMethod() != ZipEntry.DEFLATED && entry.getMethod() != ZipEntry.STORED) {
+            throw new UnusableFileException("file-workbook");
+        }
+        return zip.getInputStream(entry);
     }
 
     private void parse(SizeLimitedStream in, XmlEventHandler events) throws IOException, XMLStreamException {
@@ -114,10 +133,12 @@ final class WorkbookArchive implements Closeable {
     /** Limits the bytes actually decompressed, because the sizes in an archive's directory may be false. */
     private final class SizeLimitedStream extends InputStream {
         private final InputStream in;
+        private final long maxTokenBytes;
         private int tokenBytes;
 
-        SizeLimitedStream(InputStream in) {
+        SizeLimitedStream(InputStream in, long maxTokenBytes) {
             this.in = in;
+            this.maxTokenBytes = maxTokenBytes;
         }
 
         @Override
@@ -132,7 +153,7 @@ final class WorkbookArchive implements Closeable {
             unpacked += Math.max(count, 0);
             tokenBytes += Math.max(count, 0);
             FileReadLimits.checkWithinLimit("unpacked", unpacked, limits.unpackedBytes());
-            FileReadLimits.checkWithinLimit("tag", tokenBytes, MAX_TOKEN_BYTES);
+            FileReadLimits.checkWithinLimit("tag", tokenBytes, maxTokenBytes);
             limits.checkDeadline();
             return count;
         }

@@ -135,13 +135,17 @@ final class WorkbookValidator {
 
     /**
      * Checks the XML part of one sheet. {@code id} is the relationship id by which the workbook refers to that part.
+     *
+     * @return whether the sheet has dates in ISO form, which need the {@link StrictWorkbookConverter}
      */
-    void checkSheet(String id) throws IOException {
+    boolean checkSheet(String id) throws IOException {
         if (!partsById.containsKey(id)) {
             throw new UnusableFileException("file-workbook");
         }
         try (WorkbookArchive archive = new WorkbookArchive(content)) {
-            archive.readPart(partsById.get(id), new SheetValidator());
+            SheetValidator sheet = new SheetValidator();
+            archive.readPart(partsById.get(id), sheet);
+            return sheet.hasIsoDates;
         }
     }
 
@@ -164,6 +168,7 @@ final class WorkbookValidator {
         private int rowText;
         private int longestFormula;
         private int arrayFormulas;
+        private boolean hasIsoDates;
 
         @Override
         public void accept(XMLStreamReader xml) throws UnusableFileException {
@@ -208,6 +213,7 @@ final class WorkbookValidator {
                     FileReadLimits.checkWithinLimit("columns", Long.MAX_VALUE, MAX_CELLS_IN_ROW);
                 }
                 type = readAttribute(xml, "t");
+                hasIsoDates |= type.equals("d");
             }
         }
 

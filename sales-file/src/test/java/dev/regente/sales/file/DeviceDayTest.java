@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,9 @@ class DeviceDayTest {
         "Pacific/Honolulu, true, TEXT",
         "America/Sao_Paulo, false, DATE_CELL",
         "Asia/Tokyo, true, DATE_CELL",
-        "Pacific/Honolulu, false, DATE_CELL"
+        "Pacific/Honolulu, false, DATE_CELL",
+        "America/Sao_Paulo, false, TIME_COLUMN",
+        "America/Sao_Paulo, true, ZONE_COLUMN"
     })
     void overlappingFilesOfAnEarlierReleaseDoubleNothing(ZoneId device, boolean hasIds, Form form) throws IOException {
         Random random = new Random(1);
@@ -168,7 +171,7 @@ class DeviceDayTest {
         List<Line> monday = tickets("13T17:00", "14T00:30");
         servers.importFile(Form.DATE_CELL, monday, ZoneOffset.UTC, ZoneOffset.UTC);
         servers.sales.replaceAll(
-                (id, sale) -> new Recorded(id, sale.date(), sale.store(), "", sale.amount(), true, false));
+                (id, sale) -> new Recorded(id, sale.date(), sale.store(), "", sale.amount(), true, Set.of()));
         if (secondZone.equals(SHOP)) {
             servers.importFile(Form.TEXT, tickets("14T15:00"), SHOP, SHOP);
         }

@@ -16,8 +16,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The sales of one store in memory, into which tests import files with times in UTC. */
 final class ImportedSales implements RecordedSales<RuntimeException> {
@@ -42,13 +44,40 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
                 .forEach(each);
     }
 
-    /** The ways in which a file can hold a time. */
+    /**
+     * The ways in which a file can hold a time: its headings and its cells, each separated by commas. In a workbook, a
+     * cell is given as XML.
+     */
     enum Form {
-        TEXT,
-        SERIAL_IN_TEXT,
-        DATE_CELL,
-        NUMBER_CELL,
-        TEXT_CELL
+        TEXT("Created (UTC)", "{date} {time}"),
+        SERIAL_IN_TEXT("Created (UTC)", "{serial}"),
+        DATE_CELL("Created (UTC)", "<c s='1'><v>{serial}</v></c>"),
+        NUMBER_CELL("Created (UTC)", "<c s='0'><v>{serial}</v></c>"),
+        TEXT_CELL("Created (UTC)", cell("{date} {time}")),
+        ISO_CELL("Created (UTC)", "<c s='1' t='d'><v>{date}T{time}</v></c>"),
+        UTC_FIRST("utc_timestamp", "{date}T{time}"),
+        BRACKETS("Date", "{date} {time} (UTC)"),
+        TIME_COLUMN("Date (UTC),Time (UTC)", "{date},{time}"),
+        TIME_CELL("Date,UTC Time", "<c s='1'><v>{day}</v></c>,<c><v>{fraction}</v></c>"),
+        ZONE_COLUMN("Date,Time,TimeZone", "{date},{time},UTC"),
+        ZONE_CELL("Data,Fuso", "<c s='1'><v>{serial}</v></c>," + cell("GMT"));
+
+        private final String headings;
+        private final String cells;
+
+        Form(String headings, String cells) {
+            this.headings = headings;
+            this.cells = cells;
+        }
+
+        private String format(LocalDateTime time) {
+            double serial = 25_569 + time.toInstant(ZoneOffset.UTC).toEpochMilli() / 86_400_000.0;
+            return cells.replace("{date}", time.toLocalDate().toString())
+                    .replace("{time}", time.toLocalTime().toString())
+                    .replace("{serial}", String.valueOf(serial))
+                    .replace("{day}", String.valueOf((int) serial))
+                    .replace("{fraction}", String.valueOf(time.toLocalTime().toNanoOfDay() / 86_400e9));
+        }
     }
 
     /** A sale at a time in UTC; the id is empty if the file has none. */
@@ -59,27 +88,23 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
     }
 
     static byte[] write(Form form, List<Line> lines, String amountHeading, String idHeading) {
-        StringBuilder text = new StringBuilder("Created (UTC)," + amountHeading + "," + idHeading + "\n");
-        StringBuilder rows =
-                new StringBuilder("<row>" + cell("Created (UTC)") + cell(amountHeading) + cell(idHeading) + "</row>");
+        String headings = form.headings + "," + amountHeading + "," + idHeading;
+        StringBuilder text = new StringBuilder(headings + "\n");
+        StringBuilder rows = new StringBuilder("<row>");
+        Stream.of(headings.split(",")).forEach(heading -> rows.append(cell(heading)));
+        rows.append("</row>");
         for (Line line : lines) {
-            String serial = String.valueOf(
-                    25_569 + line.time().toInstant(ZoneOffset.UTC).toEpochMilli() / 86_400_000.0);
-            String written = form == Form.SERIAL_IN_TEXT
-                    ? serial
-                    : line.time().toString().replace('T', ' ');
-            text.append(written + "," + line.amount() + ".00," + line.id() + "\n");
-            String date = form == Form.TEXT_CELL
-                    ? cell(written)
-                    : "<c s='" + (form == Form.DATE_CELL ? 1 : 0) + "'><v>" + serial + "</v></c>";
-            rows.append("<row>" + date + "<c><v>" + line.amount() + "</v></c>" + cell(line.id()) + "</row>");
+            String time = form.format(line.time());
+            text.append(time + "," + line.amount() + ".00," + line.id() + "\n");
+            rows.append("<row>" + time.replace(",", "") + "<c><v>" + line.amount() + "</v></c>" + cell(line.id())
+                    + "</row>");
         }
-        return form == Form.TEXT || form == Form.SERIAL_IN_TEXT
-                ? text.toString().getBytes(StandardCharsets.UTF_8)
-                : Workbooks.zip(Workbooks.parts(rows.toString(), "", Workbooks.STYLES));
+        return form.cells.startsWith("<")
+                ? Workbooks.zip(Workbooks.parts(rows.toString(), "", Workbooks.STYLES))
+                : text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String cell(String text) {
+    static String cell(String text) {
         return "<c t='inlineStr'><is><t>" + text + "</t></is></c>";
     }
 
@@ -95,7 +120,7 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
         List<SaleRow> rows = upload.rows();
         for (SaleRow row : rows) {
             finder.selectSaleToRecord(row, false).ifPresent(sent -> {
-                Recorded sale = new Recorded(sent.id(), sent.date(), sent.store(), "", sent.amount(), false, false);
+                Recorded sale = new Recorded(sent.id(), sent.date(), sent.store(), "", sent.amount(), false, Set.of());
                 assertThat(sales.computeIfAbsent(sent.id(), id -> sale)).isEqualTo(sale);
             });
         }

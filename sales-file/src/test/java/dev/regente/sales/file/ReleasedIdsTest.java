@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ class ReleasedIdsTest {
         @Override
         public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
             rows.forEach(row ->
-                    each.accept(new Recorded(row.id(), row.date(), row.store(), "1", row.amount(), voided, false)));
+                    each.accept(new Recorded(row.id(), row.date(), row.store(), "1", row.amount(), voided, Set.of())));
         }
     }
 

@@ -103,12 +103,10 @@ class SalesFileFuzz {
     @MethodSource("cells")
     @FuzzTest(maxDuration = "2m")
     void date(byte[] cell) {
-        ParsedDate.parseCell(ParsedDate.appendUtcIfUnzoned(text(cell)), false, ZoneOffset.ofHours(-3))
-                .ifPresent(days -> {
-                    assertThat(days.resolve(ParsedDate.Order.DAY_FIRST)
-                                    .or(() -> days.resolve(ParsedDate.Order.MONTH_FIRST)))
-                            .hasValueSatisfying(day -> assertThat(day.getYear()).isBetween(1899, 2200));
-                });
+        ParsedDate.parseCell(text(cell), false, ZoneOffset.ofHours(-3)).ifPresent(days -> {
+            assertThat(days.resolve(ParsedDate.Order.DAY_FIRST).or(() -> days.resolve(ParsedDate.Order.MONTH_FIRST)))
+                    .hasValueSatisfying(day -> assertThat(day.getYear()).isBetween(1899, 2200));
+        });
     }
 
     private static String text(byte[] bytes) {

@@ -86,7 +86,10 @@ addWords({
   'import.layout.keep': ['When recording, keep my answers on this device for files with these columns', 'Ao registrar, guardar minhas respostas neste aparelho para arquivos com estas colunas'],
   'import.layout.forget': ['Forget my answers', 'Esquecer minhas respostas'],
 
-  'import.role.auto': ['as recognised', 'conforme reconhecida'],
+  'import.unused': ['Columns that are not used: {0}. To import one, choose its meaning under “Columns”.', 'Colunas não usadas: {0}. Para importar uma delas, escolha o significado em “Colunas”.'],
+  'import.role.auto': ['automatic', 'automático'],
+  'import.role.found': ['{0} (automatic)', '{0} (automático)'],
+  'import.role.indirect': ['used to read other columns', 'usada para ler outras colunas'],
   'import.role.': ['not used', 'não usada'],
   'import.role.amount': ['amount', 'valor'],
   'import.role.unit-price': ['unit price, times the quantity', 'preço unitário, vezes a quantidade'],

@@ -247,11 +247,12 @@ function controls() {
       : null);
 }
 
+/** A column's `automatic` is the text of a further option, with the role 'auto', which leaves the choice to the server. */
 function columnsTable(columns, isOpen) {
-  const roles = [...(columns.some((column) => column.role === 'auto') ? ['auto'] : []), ...ROLES].map((role) => [role, say('import.role.' + role)]);
-  const row = ({ heading, label, role }, index) => make('tr', {}, make('th', { scope: 'row', id: 'import-heading-' + index }, heading), make('td', {},
+  const roles = ROLES.map((role) => [role, say('import.role.' + role)]);
+  const row = ({ heading, label, role, automatic }, index) => make('tr', {}, make('th', { scope: 'row', id: 'import-heading-' + index }, heading), make('td', {},
     make('select', { 'aria-labelledby': 'import-heading-' + index, disabled: busy, onchange: (event) => setRole(label, event.target.value) },
-      ...roles.map(([key, text]) => make('option', { value: key, selected: key === role }, text)))));
+      ...(automatic ? [['auto', automatic], ...roles] : roles).map(([key, text]) => make('option', { value: key, selected: key === role }, text)))));
   return make('details', { open: isOpen }, make('summary', {}, say('import.columns')), make('p', { class: 'soft' }, say('import.columns.help')),
     make('table', {}, make('thead', {}, make('tr', {}, make('th', { scope: 'col' }, say('import.heading')), make('th', { scope: 'col' }, say('import.role')))),
       make('tbody', {}, ...columns.filter((column) => column.heading !== '').map(row))));
@@ -269,9 +270,10 @@ function idButtons(reason, heading, label) {
     isUsed ? button('import.ids.same', () => correct('ids', 'same')) : null);
 }
 
-function unusable({ reason, messageKey = reason, values = [], headings: found = [], labels = [] }) {
+function unusable({ reason, messageKey = reason, values = [], headings: found = [], labels = [], roles = [] }) {
   const role = (label) => answeredRole(label)?.replace('ignore', '') ?? 'auto';
-  const columns = found.map((heading, index) => ({ heading, label: labels[index], role: role(labels[index]) }));
+  const automatic = (index) => (index in roles && role(labels[index]) === 'auto' ? say('import.role.found', say('import.role.' + roles[index])) : say('import.role.auto'));
+  const columns = found.map((heading, index) => ({ heading, label: labels[index], role: role(labels[index]), automatic: automatic(index) }));
   const doubts = preview.doubts ?? [];
   return [make('p', { class: 'error', role: 'alert' }, say('import.' + messageKey, ...(reason === 'file-total' ? values.map((value) => money(value)) : values))), ...questions(doubts, busy, addAnswer),
     reason.startsWith('file-ids-') ? idButtons(reason, values[0], labels[found.indexOf(values[0])]) : null,
@@ -309,7 +311,10 @@ const check = (text, checked, onchange) => make('label', { class: 'check' }, mak
 function found() {
   const counts = [['same', preview.same], ['taken-back', preview.takenBack], ['changed', preview.changed], ['voided', preview.voided], ['skipped', preview.skipped]];
   const notes = [...counts.filter(([, count]) => count > 0).map(([word, count]) => say('import.' + word, number(count))), ...preview.notes.map(noteText)];
-  const { left, badCount } = preview;
+  const { left, badCount, unusedColumns } = preview;
+  if (unusedColumns?.length > 0) notes.push(say('import.unused', unusedColumns.join(', ')));
+  const columns = preview.columns.map((column) => (column.role === '' && unusedColumns && !unusedColumns.includes(column.label)
+    ? { ...column, role: 'auto', automatic: say('import.role.indirect') } : column));
   return [
     make('p', { class: 'found' }, sum(file.name, preview)),
     preview.returns.sales > 0 ? make('p', {}, say('import.returns', number(preview.returns.sales), money(preview.returns.total))) : null,
@@ -325,7 +330,7 @@ function found() {
     ...questions(preview.doubts ?? [], busy, addAnswer),
     preview.alike > 0 ? make('div', {}, make('p', {}, say('import.alike', number(preview.alike))),
       check(say('import.alike.record'), choices.alike === 'true', (event) => correct('alike', event.target.checked ? 'true' : ''))) : null,
-    columnsTable(preview.columns, false),
+    columnsTable(columns, false),
     left === 0 ? make('p', {}, say('import.record.none')) : make('p', { class: 'buttons' },
       make('button', { id: 'import-record', type: 'button', class: 'primary', disabled: busy || (badCount > 0 && !skipBad), onclick: record },
         left === 1 ? say('import.record.one') : say('import.record', number(left)))),

@@ -138,6 +138,7 @@ public final class ImportCommand extends SalesAction.WriteAction {
     private ImportAnswerOptions answerOptions = new ImportAnswerOptions();
 
     private List<ImportQuestion> questions = List.of();
+    private List<String> unusedColumns = List.of();
     private final List<BadLine> bad = new ArrayList<>();
     private FileSummary summary;
     private BatchImporter importer;
@@ -242,6 +243,7 @@ public final class ImportCommand extends SalesAction.WriteAction {
                 summary = sales.checkAndDetectFormat(
                         () -> new FileSummary(today, client.session().isManager(), bar::advance));
                 sales.requireAnswers();
+                unusedColumns = sales.unusedColumns();
                 for (String answer : sales.findAnswersWithoutEffect(parseAnswerOptions())) {
                     summary.onNote("no-effect", TextSanitizer.sanitize(QuestionView.formatAsOption(answer)));
                 }
@@ -259,6 +261,10 @@ public final class ImportCommand extends SalesAction.WriteAction {
             } catch (UnusableFileException e) {
                 bar.finish();
                 options = resolveFileProblem(e, options, catalog);
+            } catch (OutOfMemoryError e) {
+                summary = null;
+                throw SalesException.notDone(
+                        SalesException.Kind.FILE, file.toString(), texts().formatMessage("problem.file-heap"));
             } catch (IOException e) {
                 throw SalesException.unusableFile(file, e);
             } finally {
@@ -322,6 +328,9 @@ public final class ImportCommand extends SalesAction.WriteAction {
     private void showSummary(StoreAndSellerCatalog catalog, SalesFile sales) {
         String text = new ImportView(texts())
                 .formatSummary(file.getFileName().toString(), summary, catalog, sales.breakdowns());
+        if (!unusedColumns.isEmpty()) {
+            text += System.lineSeparator() + new ImportView(texts()).formatUnusedColumns(unusedColumns);
+        }
         if (dryRun) {
             print(buildJsonResult(), text);
         } else if (!options().isJsonOutput()) {
@@ -452,7 +461,9 @@ public final class ImportCommand extends SalesAction.WriteAction {
         problem.put("recorded", importer == null ? 0 : importer.recordedCount());
         problem.put("repeated", importer == null ? 0 : importer.alreadyRecordedCount());
         if (summary != null) {
-            problem.set("file", ImportView.toJson(summary));
+            ObjectNode found = ImportView.toJson(summary);
+            unusedColumns.forEach(found.putArray("unusedColumns")::add);
+            problem.set("file", found);
         }
         if (!questions.isEmpty()) {
             problem.set("doubts", QuestionView.toJson(questions));

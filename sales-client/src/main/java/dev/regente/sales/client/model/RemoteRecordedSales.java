@@ -3,11 +3,15 @@ package dev.regente.sales.client.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.file.RecordedSales;
 import dev.regente.sales.file.text.TextSanitizer;
+import dev.regente.sales.table.SaleField;
 import java.time.LocalDate;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the recorded sales from the servers, so that an import can find duplicates.
@@ -48,6 +52,10 @@ public record RemoteRecordedSales(SalesClient client, IntConsumer progress) impl
                 sale.path("seller").asText(),
                 sale.path("amount").asText(),
                 sale.path("voided").asBoolean(),
-                sale.hasNonNull("payment") || sale.hasNonNull("customer"));
+                Stream.of(SaleField.PRODUCT, SaleField.PAYMENT, SaleField.CUSTOMER)
+                        .filter(field -> !sale.path(field.name().toLowerCase(Locale.ROOT))
+                                .asText("")
+                                .isEmpty())
+                        .collect(Collectors.toSet()));
     }
 }

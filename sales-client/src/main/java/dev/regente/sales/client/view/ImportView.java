@@ -79,6 +79,13 @@ public record ImportView(LocalizedMessages texts) {
         return String.join(System.lineSeparator(), lines);
     }
 
+    /** Formats the line that names the columns which an import does not use. */
+    public String formatUnusedColumns(List<String> labels) {
+        return texts.formatMessage(
+                "import.unused",
+                String.join(", ", labels.stream().map(TextSanitizer::sanitize).toList()));
+    }
+
     private void addCountLineIfNonZero(String key, int count, List<String> lines) {
         if (count > 0) {
             lines.add(texts.formatMessage(key, count));

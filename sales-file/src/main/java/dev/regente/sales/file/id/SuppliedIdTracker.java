@@ -50,6 +50,11 @@ public final class SuppliedIdTracker {
         return receiptNumbers;
     }
 
+    /** Adds the ids to a list, and frees their memory here. */
+    public void moveIdsTo(HashedTextList ids) {
+        lines.moveTextsTo(ids);
+    }
+
     /** Returns an id that occurs on two different lines, or null if there is none. */
     public String repeatedId() {
         return repeated;

@@ -1,5 +1,6 @@
 package dev.regente.sales.file.model;
 
+import dev.regente.sales.table.SaleField;
 import java.util.List;
 
 /**
@@ -59,6 +60,24 @@ public record SaleRow(
     public SaleRow withoutPaymentAndCustomer() {
         SaleDetails less = new SaleDetails(details.returned(), details.original(), null, null);
         return new SaleRow(line, id, store, amount, date, seller, product, note, text, less, otherDates);
+    }
+
+    /** Returns a copy without one field, which must be the product or the payment method. */
+    public SaleRow without(SaleField field) {
+        return field == SaleField.PRODUCT
+                ? new SaleRow(line, id, store, amount, date, seller, null, note, text, details, otherDates)
+                : new SaleRow(
+                        line,
+                        id,
+                        store,
+                        amount,
+                        date,
+                        seller,
+                        product,
+                        note,
+                        text,
+                        new SaleDetails(details.returned(), details.original(), null, details.customer()),
+                        otherDates);
     }
 
     /** Returns whether this sale has a payment method or a customer. */

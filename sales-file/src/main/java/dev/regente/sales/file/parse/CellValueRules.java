@@ -42,6 +42,11 @@ public final class CellValueRules {
         return coveredColumns.contains(column);
     }
 
+    /** Returns the columns about whose values the user has answered anything. */
+    public Set<Integer> answeredColumns() {
+        return byColumn.keySet();
+    }
+
     public ValueCategory categorize(String text) {
         return categories.apply(text);
     }

@@ -144,6 +144,11 @@ public final class OrderLineMerger {
                                                 : -1));
     }
 
+    /** Returns the index of the order number column, or -1 if each line is a sale of its own. */
+    public int orderColumn() {
+        return column;
+    }
+
     /**
      * Adds the next sale line, and makes it the current line of {@link #parser}. Returns the line together with its
      * order, or null if the line belongs to no order.
@@ -185,6 +190,9 @@ public final class OrderLineMerger {
                 .filter(field ->
                         columns.cellText(field, cells).isEmpty() && !(field == SaleField.AMOUNT && hasItemAmounts))
                 .forEach(field -> shared.addAll(columns.getColumnIndexes(field)));
+        if (columns.cellText(SaleField.DATE, cells).isEmpty()) {
+            shared.addAll(parser.dateReader().timeAndZoneColumns());
+        }
         shared.add(paymentDateColumn);
         shared.removeIf(
                 index -> index < 0 || index >= cells.size() || !cells.get(index).isEmpty());

@@ -50,6 +50,10 @@ public final class SaleParser {
 
     private static final Pattern SPACES = Pattern.compile("\\s++");
 
+    /** Control characters, line separators and direction controls, for which the servers would refuse a text. */
+    private static final Pattern REFUSED_CHARACTERS =
+            Pattern.compile("[\\p{Cc}\\x{2028}-\\x{202E}\\x{2066}-\\x{2069}]+");
+
     /** Fields that never contain an amount. */
     private static final Set<SaleField> NON_NUMERIC_FIELDS =
             Set.of(SaleField.PAYMENT, SaleField.CUSTOMER, SaleField.STATUS, SaleField.KIND);
@@ -68,7 +72,7 @@ public final class SaleParser {
     private final ColumnMapping columns;
     private final StoreAndSellerCatalog catalog;
     private final ImportOptions options;
-    private final CellValueCache<Optional<ParsedDate>> days;
+    private final DateReader dates;
     private final CellValueCache<Optional<String>> stores;
     private final CellValueCache<Optional<String>> sellers;
 
@@ -82,6 +86,11 @@ public final class SaleParser {
 
     /** The date of this line as it is written, or that of the nearest line above which has one. */
     private String writtenDate = "";
+
+    /** {@link #writtenDate} with the time of this line, not yet in the shop's zone. */
+    private Optional<ParsedDate> readDate = Optional.empty();
+
+    private Optional<ParsedDate> shopDate = Optional.empty();
 
     private final CellValueRules meanings;
 
@@ -100,9 +109,7 @@ public final class SaleParser {
         kinds = new EntryClassifier(columns);
         meanings = new CellValueRules(columns, options.answers());
         currency = options.answers().skipsQuestions() ? "" : options.answers().currency();
-        boolean utc = columns.hasTimesInUtc();
-        days = new CellValueCache<>(text ->
-                ParsedDate.parseCellAsWritten(utc ? ParsedDate.appendUtcIfUnzoned(text) : text, file.uses1904Dates()));
+        dates = new DateReader(file);
         stores =
                 new CellValueCache<>(name -> catalog.findStore(options.answers().resolveStore(name)));
         sellers = new CellValueCache<>(catalog::findSeller);
@@ -113,6 +120,8 @@ public final class SaleParser {
         line = next;
         String date = fieldText(SaleField.DATE);
         writtenDate = date.isEmpty() ? writtenDate : date;
+        readDate = dates.read(writtenDate, line.cells());
+        shopDate = readDate.map(read -> read.inZone(options.zone()));
     }
 
     /**
@@ -120,7 +129,12 @@ public final class SaleParser {
      * mistake for a formula; this method removes that apostrophe.
      */
     public String fieldText(SaleField field) {
-        String text = columns.cellText(field, line.cells());
+        String text = columns.isFoundByWords(field)
+                ? REFUSED_CHARACTERS
+                        .matcher(columns.textFoundByWords(field, line.cells()))
+                        .replaceAll(" ")
+                        .strip()
+                : columns.cellText(field, line.cells());
         return text.indexOf('\'') < 0 ? text : CsvEscaper.unescape(text, file.isSemicolonSeparated());
     }
 
@@ -132,8 +146,18 @@ public final class SaleParser {
         return meanings;
     }
 
+    public DateReader dateReader() {
+        return dates;
+    }
+
+    /** Parses a cell on its own, whatever the headings and the other cells say about its time. */
     public Optional<ParsedDate> parseDate(String written) {
-        return days.apply(written).map(date -> date.inZone(options.zone()));
+        return dates.parse(written, false).map(date -> date.inZone(options.zone()));
+    }
+
+    /** Returns the shop's day of the current line, which may have its date from a line above. */
+    public Optional<LocalDate> findDay(FileFormat format) {
+        return shopDate.flatMap(date -> date.resolve(format.order()));
     }
 
     /**
@@ -190,11 +214,11 @@ public final class SaleParser {
     }
 
     private List<String> findOtherDates(FileFormat format) {
-        ParsedDate written = days.apply(writtenDate).orElse(null);
+        ParsedDate written = readDate.orElse(null);
         if (written == null || written.utcTime() == null) {
             return List.of();
         }
-        Optional<LocalDate> inShop = written.inZone(options.zone()).resolve(format.order());
+        Optional<LocalDate> inShop = findDay(format);
         return Stream.of(written.inZone(options.deviceZone()), written)
                 .map(other -> other.resolve(format.order()))
                 .filter(other -> !other.equals(inShop))
@@ -225,7 +249,8 @@ public final class SaleParser {
         boolean more = cells.size() > width
                 && ((!file.isWorkbook() && cells.size() > format.fields())
                         || cells.subList(width, cells.size()).stream().anyMatch(cell -> !cell.isEmpty()));
-        if (more || cells.size() <= columns.lastRequiredIndex()) {
+        // A sheet stores no empty cells at the end of a row.
+        if (more || (!file.isWorkbook() && cells.size() <= columns.lastRequiredIndex())) {
             throw new InvalidLineException(
                     "line-fields",
                     cells.size() + " fields, not " + width
@@ -285,17 +310,14 @@ public final class SaleParser {
         return fieldText(SaleField.STORE)
                 + till
                 + '\n'
-                + (day.isEmpty()
-                        ? String.valueOf(dateAbove)
-                        : parseDate(day)
-                                .flatMap(read -> read.resolve(format.order()))
-                                .map(LocalDate::toString)
-                                .orElse(day));
+                + (day.isEmpty() && dateAbove == null
+                        ? "null"
+                        : findDay(format).map(LocalDate::toString).orElse(day));
     }
 
     /** If the current line has a time in UTC near the shop's midnight, returns the day that begins at that midnight. */
     Optional<LocalDate> findNearMidnight(FileFormat format) {
-        ParsedDate written = days.apply(fieldText(SaleField.DATE)).orElse(null);
+        ParsedDate written = fieldText(SaleField.DATE).isEmpty() ? null : readDate.orElse(null);
         if (written == null || written.utcTime() == null) {
             return Optional.empty();
         }
@@ -388,10 +410,9 @@ public final class SaleParser {
             if (dateAbove == null && format.hasDates()) {
                 throw new InvalidLineException("no-date", "this line has no date, though other lines have one");
             }
-            return dateAbove == null ? null : dateAbove.toString();
+            return dateAbove == null ? null : findDay(format).orElse(dateAbove).toString();
         }
-        LocalDate day = parseDate(written)
-                .flatMap(read -> read.resolve(format.order()))
+        LocalDate day = findDay(format)
                 .orElseThrow(() -> new InvalidLineException("bad-date", "{} is not a valid date", written));
         if (day.isAfter(latestDate)) {
             throw new InvalidLineException("future-date", "the date " + day + " is in the future", written);
@@ -444,11 +465,11 @@ public final class SaleParser {
 
     private String readTextWithinLimit(SaleField field, int limit) throws InvalidLineException {
         String text = readAsSingleLine(field);
-        if (text.length() > limit) {
+        if (text.length() > limit && !columns.isFoundByWords(field)) {
             String name = field.name().toLowerCase(Locale.ROOT);
             throw new InvalidLineException("bad-" + name, "the " + name + " is longer than " + limit + " characters");
         }
-        return text.isEmpty() ? null : text;
+        return truncateOrNull(text, limit);
     }
 
     private String readAsSingleLine(SaleField field) {

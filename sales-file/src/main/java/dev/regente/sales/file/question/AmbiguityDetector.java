@@ -162,6 +162,11 @@ public final class AmbiguityDetector {
         orders.add(new Entry(line.cells(), parseWrittenCents(line.cells()), null, 0, groupKey, 0), false);
     }
 
+    /** Frees the memory that only further lines would need. */
+    public void finishLines() {
+        orders.finishLines();
+    }
+
     private long parseWrittenCents(List<String> cells) {
         return AmountParser.toCents(columns.parseAmount(cells, decimals).orElse(BigDecimal.ZERO));
     }

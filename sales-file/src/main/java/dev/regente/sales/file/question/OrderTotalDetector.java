@@ -160,6 +160,10 @@ final class OrderTotalDetector {
         last = entry;
     }
 
+    void finishLines() {
+        candidates.stream().filter(column -> column.amounts != null).forEach(column -> column.amounts.clear());
+    }
+
     /**
      * Returns the amount of the previous line if that line has the same number in this column and the same store, till
      * and date. Returns zero otherwise. If the two lines match in this way but do not look like different items or

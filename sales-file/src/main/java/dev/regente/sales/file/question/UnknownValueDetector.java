@@ -486,7 +486,8 @@ final class UnknownValueDetector {
             boolean isFew = values.size() > 1 && values.size() <= FEW_VALUES && !column.hasTooManyValues;
             boolean hasWords =
                     values.stream().allMatch(lines -> lines.text.isEmpty() || Character.isLetter(lines.text.charAt(0)));
-            boolean isUnknown = column.topic == Topic.UNKNOWN
+            boolean isUnknown = (column.topic == Topic.UNKNOWN
+                            && columns.importedFieldAt(column.index).isEmpty())
                     || (column.topic.isTypeOrStatus() && containsCategory(values, ValueCategory.UNKNOWN));
             if (isFew && hasWords && isUnknown && found.size() < MAX_BREAKDOWNS) {
                 List<ImportQuestion.Choice> sums = values.stream()

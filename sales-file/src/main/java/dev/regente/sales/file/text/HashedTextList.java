@@ -4,12 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A list of texts that keeps only a hash of eight bytes for each, so that a file with a million lines fits into a small
- * heap.
+ * A list of texts that keeps only a hash of eight bytes for each, so that a file with millions of lines fits into a
+ * small heap.
  */
 public final class HashedTextList {
-    private long[] values = new long[1024];
-    private int size;
+    /** The hashes are spread over this many arrays, because one array would need twice its memory while it grows. */
+    static final int BUCKETS = 256;
+
+    private final long[][] buckets = new long[BUCKETS][0];
+    private final int[] sizes = new int[BUCKETS];
+
+    /** For each bucket, the index of its first hash in the sorted list. */
+    private final int[] starts = new int[BUCKETS];
 
     /**
      * Returns the 64-bit FNV-1a hash of a text, with a final mixing step. Among a million texts, the probability of a
@@ -24,11 +30,21 @@ public final class HashedTextList {
         return hash ^ (hash >>> 33);
     }
 
+    static int bucketOf(long hash) {
+        return (int) (hash >>> 56);
+    }
+
     public void add(String text) {
-        if (size == values.length) {
-            values = Arrays.copyOf(values, size + size / 2);
+        addHash(hash(text));
+    }
+
+    void addHash(long hash) {
+        int bucket = bucketOf(hash);
+        int size = sizes[bucket]++;
+        if (size == buckets[bucket].length) {
+            buckets[bucket] = Arrays.copyOf(buckets[bucket], size + size / 8 + 8);
         }
-        values[size++] = hash(text);
+        buckets[bucket][size] = hash;
     }
 
     /**
@@ -36,14 +52,18 @@ public final class HashedTextList {
      * {@link #indexOf}.
      */
     public void sort() {
-        Arrays.sort(values, 0, size);
+        for (int bucket = 0; bucket < BUCKETS; bucket++) {
+            Arrays.sort(buckets[bucket], 0, sizes[bucket]);
+            starts[bucket] = bucket == 0 ? 0 : starts[bucket - 1] + sizes[bucket - 1];
+        }
     }
 
     /** Returns the index of the first occurrence of {@code text}, or -1 if the list does not contain it. */
     public int indexOf(String text) {
         long wanted = hash(text);
-        int index = lowerBound(wanted);
-        return index < size && values[index] == wanted ? index : -1;
+        int bucket = bucketOf(wanted);
+        int index = lowerBound(bucket, wanted);
+        return index < sizes[bucket] && buckets[bucket][index] == wanted ? starts[bucket] + index : -1;
     }
 
     /**
@@ -52,16 +72,22 @@ public final class HashedTextList {
      * @param first the index of the text's first occurrence, as returned by {@link #indexOf}
      */
     public int countOccurrences(int first) {
-        return (values[first] == Long.MAX_VALUE ? size : lowerBound(values[first] + 1)) - first;
+        int bucket = 0;
+        for (int step = BUCKETS / 2; step > 0; step /= 2) {
+            bucket += starts[bucket + step] <= first ? step : 0;
+        }
+        int index = first - starts[bucket];
+        long hash = buckets[bucket][index];
+        return (hash == Long.MAX_VALUE ? sizes[bucket] : lowerBound(bucket, hash + 1)) - index;
     }
 
-    /** Returns the index of the first value that is not below {@code least}. */
-    private int lowerBound(long least) {
+    /** Returns the index in a bucket of its first hash that is not below {@code least}. */
+    private int lowerBound(int bucket, long least) {
         int low = 0;
-        int high = size;
+        int high = sizes[bucket];
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (values[middle] < least) {
+            if (buckets[bucket][middle] < least) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -71,6 +97,6 @@ public final class HashedTextList {
     }
 
     public int size() {
-        return size;
+        return Arrays.stream(sizes).sum();
     }
 }

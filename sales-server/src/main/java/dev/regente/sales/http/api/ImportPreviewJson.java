@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,9 +39,21 @@ final class ImportPreviewJson {
         e.arguments().forEach(problem.putArray("values")::add);
         e.headings().forEach(problem.putArray("headings")::add);
         ColumnLabels.createLabels(e.headings()).forEach(problem.putArray("labels")::add);
+        ArrayNode roles = problem.putArray("roles");
+        e.columns().ifPresent(columns -> IntStream.range(0, columns.header().size())
+                .forEach(i -> roles.add(nameRole(columns, i))));
         ObjectNode answer = ResponseJson.newObject().set("unusable", problem);
         addQuestions(answer, e.questions());
         return answer;
+    }
+
+    /** Returns the role of a column as answers name it, or an empty string if it has none. */
+    private static String nameRole(ColumnMapping columns, int index) {
+        return columns.importedFieldAt(index)
+                .map(field -> field == SaleField.AMOUNT && columns.hasUnitPrices()
+                        ? "unit-price"
+                        : field.name().toLowerCase(Locale.ROOT))
+                .orElse("");
     }
 
     private static void addQuestions(ObjectNode answer, List<ImportQuestion> questions) {
@@ -83,14 +96,9 @@ final class ImportPreviewJson {
             headings.addObject()
                     .put("heading", columns.header().get(i))
                     .put("label", columns.label(i))
-                    .put(
-                            "role",
-                            columns.fieldAt(i)
-                                    .map(field -> field == SaleField.AMOUNT && columns.hasUnitPrices()
-                                            ? "unit-price"
-                                            : field.name().toLowerCase(Locale.ROOT))
-                                    .orElse(""));
+                    .put("role", nameRole(columns, i));
         }
+        found.file().unusedColumns().forEach(answer.putArray("unusedColumns")::add);
         found.file().table().sheets().forEach(answer.putArray("sheets")::add);
         ArrayNode notes = answer.putArray("notes");
         summary.notes().forEach(note -> {

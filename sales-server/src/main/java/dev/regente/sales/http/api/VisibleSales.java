@@ -9,9 +9,12 @@ import dev.regente.sales.domain.Sale;
 import dev.regente.sales.file.RecordedSales;
 import dev.regente.sales.http.exchange.AuthenticatedUser;
 import dev.regente.sales.table.FileReadLimits;
+import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.UnusableFileException;
 import java.time.LocalDate;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -50,6 +53,11 @@ record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits lim
     }
 
     private static Recorded toRecorded(Sale sale) {
+        Map<SaleField, String> texts = new EnumMap<>(Map.of(
+                SaleField.PRODUCT, sale.product(),
+                SaleField.PAYMENT, sale.details().payment(),
+                SaleField.CUSTOMER, sale.details().customer()));
+        texts.values().removeIf(String::isEmpty);
         return new Recorded(
                 sale.id(),
                 sale.date().toString(),
@@ -57,7 +65,6 @@ record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits lim
                 sale.seller().digits(),
                 Cents.format(sale.cents()),
                 sale.voided().isPresent(),
-                !sale.details().payment().isEmpty()
-                        || !sale.details().customer().isEmpty());
+                texts.keySet());
     }
 }
