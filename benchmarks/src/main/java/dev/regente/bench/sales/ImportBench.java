@@ -6,10 +6,13 @@ import dev.regente.bench.tool.MarkdownReport;
 import java.io.BufferedWriter;
 import java.io.File;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,6 +32,8 @@ import picocli.CommandLine.Option;
 public final class ImportBench extends AbstractBenchmark {
     private static final String MAIN = "dev.regente.cli.Main";
     private static final String CLASS_PATH = System.getProperty("java.class.path");
+    private static final int MAX_LINES = 5_000_000;
+    private static final int DAYS = 90;
     private static final List<String> STORES = List.of("max-atacado-sul", "atakadao-norte", "martins-1", "martins-2");
     private static final List<String> PAYMENTS = List.of("Pix", "Dinheiro", "Cartão de crédito", "Cartão de débito");
 
@@ -55,7 +60,7 @@ public final class ImportBench extends AbstractBenchmark {
     /** The CPU time and peak memory of each measured run, grouped by the name of the program. */
     private final Map<String, List<Cost>> costs = new LinkedHashMap<>();
 
-    private record Cost(double seconds, double mebibytes) {}
+    private record Cost(double seconds, double mebibytes, double heapMebibytes) {}
 
     @Override
     protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
@@ -66,7 +71,8 @@ public final class ImportBench extends AbstractBenchmark {
                 String.format(Locale.ROOT, "A CSV file of %,d sales with eight columns.", lines)
                         + " Each program runs in a new JVM with the heap and JIT options of the regente script, but"
                         + " without class data sharing. The figures are medians for that whole process and exclude the"
-                        + " server. Each run imports sales for dates on which the server has none yet.");
+                        + " server. Each run imports sales for dates on which the server has none yet."
+                        + " The files in UTC have evening sales of the same stores and days, and are checked afterwards.");
         directory = createTemporaryDirectory();
         Map<String, String> builds = new LinkedHashMap<>(Map.of("", CLASS_PATH));
         if (older != null) {
@@ -84,16 +90,20 @@ public final class ImportBench extends AbstractBenchmark {
             int files = 0;
             for (int round = 0; round < rounds; round++) {
                 for (Map.Entry<String, String> build : builds.entrySet()) {
-                    measureRound(writeSalesFile(files++).toString(), build.getKey(), build.getValue());
+                    LocalDate first = LocalDate.of(2010, 1, 1).plusDays(100L * files++);
+                    measureRound(writeSalesFile(first).toString(), build.getKey(), build.getValue());
+                    measureUtcFile(first, lines, build.getKey(), build.getValue());
+                    measureUtcFile(first, Math.min(10 * lines, MAX_LINES), build.getKey(), build.getValue());
                 }
             }
         }
-        report.beginTable("program | CPU time (s) | peak resident memory (MiB)");
+        report.beginTable("program | CPU time (s) | peak resident memory (MiB) | peak heap, old generation (MiB)");
         costs.forEach((name, all) -> report.addRow(
-                "%s | %.2f | %.0f",
+                "%s | %.2f | %.0f | %.0f",
                 name,
                 selectMedian(all, Cost::seconds).seconds(),
-                selectMedian(all, Cost::mebibytes).mebibytes()));
+                selectMedian(all, Cost::mebibytes).mebibytes(),
+                selectMedian(all, Cost::heapMebibytes).heapMebibytes()));
         return true;
     }
 
@@ -116,6 +126,28 @@ public final class ImportBench extends AbstractBenchmark {
                 runAndMeasure(jars, MAIN, buildSalesArguments("import", file), "\"recorded\":" + lines + ","));
     }
 
+    /** Measures a dry run beside recorded sales, for a file in which each sale's day in UTC is not that of the shop. */
+    private void measureUtcFile(LocalDate first, int count, String build, String jars)
+            throws IOException, InterruptedException {
+        Path file = directory.resolve("utc.csv");
+        Random random = new Random(1);
+        try (BufferedWriter out = Files.newBufferedWriter(file)) {
+            out.write("date,store,amount\n");
+            for (int i = 0; i < count; i++) {
+                Instant time = first.plusDays(1 + (long) i * DAYS / count)
+                        .atStartOfDay(ZoneOffset.UTC)
+                        .toInstant()
+                        .plusSeconds(1 + random.nextInt(7_000));
+                String store = STORES.get(random.nextInt(STORES.size()));
+                out.write(time + "," + store + "," + BigDecimal.valueOf(100 + random.nextInt(50_000), 2) + "\n");
+            }
+        }
+        List<String> dryRun = buildSalesArguments("import", file.toString(), "--dry-run");
+        recordCost(
+                String.format(Locale.ROOT, "`import --dry-run`, %,d sales in UTC%s", count, build),
+                runAndMeasure(jars, MAIN, dryRun, "\"sales\":" + count + ","));
+    }
+
     private void recordCost(String program, Cost cost) {
         costs.computeIfAbsent(program, any -> new ArrayList<>()).add(cost);
     }
@@ -126,14 +158,13 @@ public final class ImportBench extends AbstractBenchmark {
     }
 
     /**
-     * Writes a CSV file of generated sales. Every call generates the same sales, but {@code number} shifts their dates,
+     * Writes a CSV file of generated sales. Every call generates the same sales, but {@code first} shifts their dates,
      * so that the server does not treat them as duplicates of an earlier file.
      */
-    private Path writeSalesFile(int number) throws IOException {
+    private Path writeSalesFile(LocalDate first) throws IOException {
         Path file = directory.resolve("sales.csv");
         Random random = new Random(1);
         DateTimeFormatter days = DateTimeFormatter.ofPattern("dd/MM/uuuu");
-        LocalDate first = LocalDate.of(2010, 1, 1).plusDays(100L * number);
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
             out.write("Cupom;Data;Hora;Loja;Produto;Valor;Forma de pagamento;Desconto\r\n");
             for (int i = 0; i < lines; i++) {
@@ -141,7 +172,7 @@ public final class ImportBench extends AbstractBenchmark {
                         Locale.ROOT,
                         "%06d;%s;%02d:%02d;%s;Produto %d;%d,%02d;%s;0,00\r\n",
                         i + 1,
-                        days.format(first.plusDays(i * 90L / lines)),
+                        days.format(first.plusDays((long) i * DAYS / lines)),
                         8 + random.nextInt(12),
                         random.nextInt(60),
                         STORES.get(random.nextInt(STORES.size())),
@@ -186,6 +217,9 @@ public final class ImportBench extends AbstractBenchmark {
             process.destroyForcibly();
         }
         String[] figures = Files.readString(cost).split(" ", -1);
-        return new Cost(Long.parseLong(figures[0]) / 1e3, Long.parseLong(figures[1]) / 1024.0);
+        return new Cost(
+                Long.parseLong(figures[0]) / 1e3,
+                Long.parseLong(figures[1]) / 1024.0,
+                Long.parseLong(figures[2]) / 1024.0);
     }
 }

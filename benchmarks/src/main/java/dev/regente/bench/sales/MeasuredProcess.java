@@ -5,6 +5,8 @@ import de.siegmar.fastcsv.reader.CsvRecord;
 import dev.regente.bench.tool.ProcessUsage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +14,7 @@ import java.util.Arrays;
 
 /**
  * The main class of the processes that the import benchmark ({@link ImportBench}) measures. It calls the main method of
- * another class, and writes the CPU time and peak memory of this process to a file when the process exits.
+ * another class, and writes the CPU time, peak memory and peak heap of this process to a file when the process exits.
  */
 public final class MeasuredProcess {
     private MeasuredProcess() {}
@@ -27,8 +29,14 @@ public final class MeasuredProcess {
     private static void writeCost(Path file) {
         Duration cpu = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
         long peak = ProcessUsage.readProcField(Path.of("/proc/self/status"), "VmHWM:");
+        // Only the old generation supports a threshold. The young one fills up with garbage, whatever the program
+        // keeps.
+        long heap = ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
+                .mapToLong(pool -> pool.getPeakUsage().getUsed() / 1024)
+                .sum();
         try {
-            Files.writeString(file, cpu.toMillis() + " " + peak);
+            Files.writeString(file, cpu.toMillis() + " " + peak + " " + heap);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
