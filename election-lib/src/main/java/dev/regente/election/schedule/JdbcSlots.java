@@ -90,7 +90,7 @@ public final class JdbcSlots implements SlotStore {
     }
 
     /** Returns the key of a job's row. A key that is too long for the column is replaced by its hash. */
-    private String toRowKey(String job) {
+    String toRowKey(String job) {
         String key = prefix + job;
         return prefix.isEmpty() || key.length() <= LONGEST_NAME
                 ? key

@@ -32,7 +32,8 @@ public final class JobLock {
 
     private JobLock(String name, SlotStore slots) {
         this.name = name;
-        this.storedLock = new RunLockDriver(new JobRows(name, slots), new JobReporter(name, after -> null), () -> {});
+        JobRows rows = new JobRows(name, slots);
+        this.storedLock = new RunLockDriver(rows, new JobReporter(rows, after -> null), () -> {});
     }
 
     /**

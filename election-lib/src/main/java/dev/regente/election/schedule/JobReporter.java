@@ -32,6 +32,7 @@ final class JobReporter implements JobEventListener {
     private static final Log LOG = Log.of(ScheduledJob.class);
 
     private final String job;
+    private final String rowName;
     private final Schedule schedule;
     private volatile JobListener listener = new JobListener() {};
     /** Why no slot can run now, or null. */
@@ -42,8 +43,9 @@ final class JobReporter implements JobEventListener {
     private String lastFailure = "";
     private long comparedFingerprint;
 
-    JobReporter(String job, Schedule schedule) {
-        this.job = job;
+    JobReporter(JobRows rows, Schedule schedule) {
+        this.job = rows.job();
+        this.rowName = rows.storedName();
         this.schedule = schedule;
     }
 
@@ -167,6 +169,18 @@ final class JobReporter implements JobEventListener {
                         + " overlapped with that leader's runs",
                 job,
                 run.slot());
+    }
+
+    @Override
+    public void onRowRecreated(Run known) {
+        LOG.error(
+                "{}: the job's row '{}' has vanished from the store, and was recreated as this instance last saw it, at"
+                        + " {} ({}). The runs up to then are not repeated, even if they were lost with the row. Later"
+                        + " runs that another instance has done may be repeated, so check them. Do not delete a job's row",
+                job,
+                rowName,
+                known.slot(),
+                known.done() ? "done" : "not finished");
     }
 
     @Override

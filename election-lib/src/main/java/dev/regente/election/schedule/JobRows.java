@@ -54,6 +54,11 @@ final class JobRows {
         return job;
     }
 
+    /** Returns the name under which an operator finds the job's row in the store. */
+    String storedName() {
+        return store instanceof JdbcSlots database ? database.toRowKey(job) : job;
+    }
+
     boolean supportsRunLock() {
         return store.keepsRunsApart();
     }
@@ -174,9 +179,11 @@ final class JobRows {
     /**
      * Reads the time of the last slot that was claimed; empty if the job never ran. If {@code now} lies in a gap,
      * returns the last slot that was claimed within that gap instead.
+     *
+     * @param newest the content of the row {@link RowKey#LAST}
      */
-    Optional<Instant> readLastSlotAt(Instant now) throws IOException, SQLException {
-        Run last = (Run) read(RowKey.LAST);
+    Optional<Instant> readLastSlotAt(@Nullable Run newest, Instant now) throws IOException, SQLException {
+        Run last = newest;
         for (int gap = 0; gap < RowKey.GAPS && last != null && last.slot().isAfter(now); gap++) {
             if (read(RowKey.gapEnd(gap)) instanceof GapEnd end
                     && now.isBefore(end.slot())

@@ -3,17 +3,20 @@ package dev.regente.election.schedule;
 import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import dev.regente.election.schedule.kernel.JobStateRow.ScheduleVersion;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a follower count the {@linkplain Schedule slots} of a job that no node has run in time. The leader cannot always
  * report them, because the leader may be an instance that does not have this job. The counter reads the store once at
- * the start, and afterwards only when a slot should have been started. Used by one thread at a time.
+ * the start, and afterwards only when a slot should have been started, until it is done. Used by one thread at a
+ * time.
  */
 final class OverdueSlotCounter {
     private static final Log LOG = Log.of(ScheduledJob.class);
@@ -66,8 +69,10 @@ final class OverdueSlotCounter {
     /**
      * Recounts the overdue slots from the store. Does nothing if the store was read recently, or no slot can be overdue
      * yet.
+     *
+     * @param onRead receives the job's row if it was read
      */
-    void update(Instant now) {
+    void update(Instant now, Consumer<@Nullable Run> onRead) {
         boolean isQuiet = readAt != null
                 && !now.isBefore(readAt)
                 && (now.isBefore(quietUntil) || now.isBefore(readAt.plus(BETWEEN_READS)));
@@ -80,11 +85,18 @@ final class OverdueSlotCounter {
             if (isFirst && reports.dependsOnZone() && rows.read(RowKey.SCHEDULE) instanceof ScheduleVersion stored) {
                 reports.onScheduleMismatch(stored.fingerprint());
             }
+            Run last = (Run) rows.read(RowKey.LAST);
+            onRead.accept(last);
             // Count only slots after this process created the job. Earlier times may have been covered by another
             // schedule, or by the job's former name.
-            Instant from = rows.readLastSlotAt(now).filter(createdAt::isBefore).orElse(createdAt);
+            Instant from =
+                    rows.readLastSlotAt(last, now).filter(createdAt::isBefore).orElse(createdAt);
             Instant next = slots.nextSlotAfter(from);
             quietUntil = next == null ? Instant.MAX : next.plus(GRACE);
+            if (last != null && !last.done()) {
+                // Learn of the end of this run, or this node would repeat it if the row vanished.
+                quietUntil = now;
+            }
             int late = slots.countBetween(from, now.minus(GRACE));
             int overdue = late == 0 || (!countsDuringRuns && lock.observeOtherRun()) ? 0 : late;
             if (overdue > 0 && count == 0) {

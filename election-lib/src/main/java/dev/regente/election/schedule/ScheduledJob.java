@@ -7,6 +7,7 @@ import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobSettings;
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
 import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import dev.regente.election.schedule.kernel.SlotKernel;
 import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
 import dev.regente.election.schedule.kernel.Step;
@@ -130,7 +131,7 @@ public final class ScheduledJob {
         this.schedule = Objects.requireNonNull(schedule, "schedule");
         this.rows = new JobRows(name, Objects.requireNonNull(slots, "slots"));
         this.rows.registerLocally();
-        this.reports = new JobReporter(name, schedule);
+        this.reports = new JobReporter(rows, schedule);
         this.lock = new RunLockDriver(rows, reports, this::warnOfOverrun);
         this.work = work;
         this.clock = new SlotClock(name, clock);
@@ -260,7 +261,7 @@ public final class ScheduledJob {
 
     /** Reads the last slot that any node has claimed from the store; empty if the job never ran. */
     public Optional<Instant> lastSlot() throws IOException, SQLException {
-        return rows.readLastSlotAt(clock.now());
+        return rows.readLastSlotAt((Run) rows.read(RowKey.LAST), clock.now());
     }
 
     /**
@@ -435,7 +436,7 @@ public final class ScheduledJob {
                 return SlotKernel.NO_TOKEN;
             }
             Optional<Lead> lead = election.lead();
-            lead.ifPresentOrElse(any -> overdue.reset(), () -> overdue.update(now));
+            lead.ifPresentOrElse(any -> overdue.reset(), () -> overdue.update(now, kernel::onLastRunRead));
             return lead.map(Lead::token).orElse(SlotKernel.NO_TOKEN);
         }
 
@@ -474,7 +475,10 @@ public final class ScheduledJob {
         }
 
         private boolean isJobCreation(Step step) {
-            return step instanceof Step.Replace write && write.key().equals(RowKey.LAST) && write.expected() == null;
+            return step instanceof Step.Replace write
+                    && write.key().equals(RowKey.LAST)
+                    && write.expected() == null
+                    && ((Run) write.next()).token() == 0;
         }
 
         void handleFailure(Throwable failure) {

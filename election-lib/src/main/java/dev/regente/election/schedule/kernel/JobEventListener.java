@@ -20,6 +20,9 @@ public interface JobEventListener {
     /** Called when the work of a slot ends after another leader has claimed the slot or marked it as done. */
     default void onRunEndedLate(Run run) {}
 
+    /** Called when the job's row had vanished, and this node has written it again as it last saw it. */
+    default void onRowRecreated(Run known) {}
+
     /** Called when slots will never run. */
     default void onRunsMissed(int count) {}
 

@@ -1,6 +1,7 @@
 package dev.regente.election.schedule.kernel;
 
 import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
+import dev.regente.election.schedule.kernel.JobStateRow.Run;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -13,6 +14,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobRowCache {
     private final Map<RowKey, @Nullable JobStateRow> rows = new LinkedHashMap<>();
+    private @Nullable Run lastKnownRun;
+
+    /**
+     * Returns what the row {@link RowKey#LAST} held when this node last saw it, or null if it never did. This outlasts
+     * {@link #clear} and the row itself.
+     */
+    @Nullable
+    Run lastKnownRun() {
+        return lastKnownRun;
+    }
+
+    /** Records the content of a row for {@link #lastKnownRun}, without caching it. */
+    void remember(RowKey key, @Nullable JobStateRow row) {
+        if (key.equals(RowKey.LAST) && row instanceof Run run) {
+            lastKnownRun = run;
+        }
+    }
+
+    private void put(RowKey key, @Nullable JobStateRow row) {
+        rows.put(key, row);
+        remember(key, row);
+    }
 
     /** Returns whether the row is not cached, and must be read. */
     boolean needsRead(RowKey key) {
@@ -27,7 +50,7 @@ final class JobRowCache {
 
     /** Returns a step that reads the row from the store and caches it. */
     Step createReadStep(RowKey key) {
-        return new Step.Read(key, row -> rows.put(key, row));
+        return new Step.Read(key, row -> put(key, row));
     }
 
     /**
@@ -40,7 +63,7 @@ final class JobRowCache {
         rows.remove(key);
         return new Step.Replace(key, expected, next, isWritten -> {
             if (isWritten) {
-                rows.put(key, next);
+                put(key, next);
             }
             then.accept(isWritten);
         });

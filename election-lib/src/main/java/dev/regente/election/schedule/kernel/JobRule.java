@@ -37,5 +37,7 @@ public enum JobRule {
      * While a deployment moves a job from one election to another, leave the job to the leader with the larger token
      * until a slot is late.
      */
-    OUTBID_ONLY_WHEN_LATE
+    OUTBID_ONLY_WHEN_LATE,
+    /** If the job's row has vanished, write it again as this node last saw it, instead of taking the job for new. */
+    VANISHED_ROW_IS_RECREATED
 }

@@ -100,6 +100,9 @@ public final class SlotKernel {
         @Nullable
         Instant oldestDue;
 
+        /** The slot after which {@link #oldestDue} was sought. A restored or recreated row may hold an earlier one. */
+        Instant soughtAfter = Instant.MAX;
+
         /** The value of {@link SlotKernel#blockingFutureSlot}. */
         @Nullable
         Instant blockingFutureSlot;
@@ -211,6 +214,9 @@ public final class SlotKernel {
     public void onWorkEnded(Outcome outcome, Duration time) {
         Work work = ((Working) state).work();
         rows.clear();
+        if (outcome == Outcome.ENDED || outcome == Outcome.COMMITTED) {
+            rows.remember(work.key(), work.run().asDone());
+        }
         if (outcome == Outcome.ENDED || (outcome == Outcome.FAILED && removed.contains(JobRule.FAILURE_LEAVES_OPEN))) {
             state = new MarkingDone(work);
         } else if (outcome == Outcome.FAILED) {
@@ -224,6 +230,11 @@ public final class SlotKernel {
                 beginStoringGap(work);
             }
         }
+    }
+
+    /** Records the job's row as this node has read it as a follower, so that it can recreate the row if that vanishes. */
+    public void onLastRunRead(@Nullable Run last) {
+        rows.remember(RowKey.LAST, last);
     }
 
     /** Returns the failed slot that this leader must retry before any later one, or null. */
@@ -256,7 +267,10 @@ public final class SlotKernel {
             return rows.createReadStep(RowKey.LAST);
         }
         Run last = (Run) rows.get(RowKey.LAST);
-        if (last == null || (last.token() == 0 && last.slot().isAfter(poll.now))) {
+        Run known = rows.lastKnownRun();
+        if (last == null && known != null && !removed.contains(JobRule.VANISHED_ROW_IS_RECREATED)) {
+            return createWriteStep(RowKey.LAST, null, known, () -> notices.onRowRecreated(known));
+        } else if (last == null || (last.token() == 0 && last.slot().isAfter(poll.now))) {
             // The job is new, or was created by a node whose clock was ahead.
             return createWriteStep(
                     RowKey.LAST, last, new Run(last == null ? deployedAt() : poll.now, 0, true), () -> {});
@@ -331,7 +345,8 @@ public final class SlotKernel {
         Instant next = slots.nextSlotAfter(from);
         if (next == null || next.isAfter(poll.now)) {
             return next;
-        } else if (poll.oldestDue == null) {
+        } else if (from.isBefore(poll.soughtAfter)) {
+            poll.soughtAfter = from;
             poll.oldestDue =
                     slots.findNewest(from, poll.now, poll.settings.catchUp()).get(0);
         }

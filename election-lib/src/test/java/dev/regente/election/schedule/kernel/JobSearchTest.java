@@ -58,10 +58,10 @@ class JobSearchTest {
             JobRule rule)
             throws Exception {
         Setup setup = new Setup(mode, false, catchUp, 2, group, wrongClocks ? List.of(0, 4) : List.of());
-        assertThat(search(new JobWorld(setup, new Bounds(2, seconds, elections, faults + MORE), Set.of())))
+        assertThat(search(new JobWorld(setup, new Bounds(2, seconds, elections, faults + MORE, false), Set.of())))
                 .isNull();
         visited.clear();
-        assertThat(search(new JobWorld(setup, new Bounds(2, seconds, elections, faults), Set.of(rule))))
+        assertThat(search(new JobWorld(setup, new Bounds(2, seconds, elections, faults, false), Set.of(rule))))
                 .as("without %s", rule)
                 .isNotNull();
     }

@@ -9,17 +9,22 @@ import dev.regente.election.schedule.kernel.JobWorld.Setup;
 import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Seeded runs of a job on three nodes, with crashes, pauses, lost messages, wrong clocks and a move into a group. */
+/** Seeded runs of a job on three nodes, with crashes, pauses, lost messages, wrong clocks, deleted rows and a move into a group. */
 @Tag("slow")
 class JobSimulationTest {
     private static final int MOVES = 600;
+
+    private final Map<String, Integer> recreations = new TreeMap<>();
 
     static List<Setup> setups() {
         List<Setup> all = new ArrayList<>();
@@ -37,11 +42,11 @@ class JobSimulationTest {
     }
 
     /** Returns what is broken, with the moves that lead there; or null. */
-    private static String run(Setup setup, Set<JobRule> removed, int seed) {
+    private String run(Setup setup, Set<JobRule> removed, int seed, boolean deletesRows) {
         SplittableRandom random = new SplittableRandom(seed);
         // some runs are calm and get far, others have a fault at each turn
         int calm = 2 << random.nextInt(6);
-        JobWorld world = new JobWorld(setup, new Bounds(3, MOVES, MOVES, MOVES), removed);
+        JobWorld world = new JobWorld(setup, new Bounds(3, MOVES, MOVES, MOVES, deletesRows), removed);
         List<Move> made = new ArrayList<>();
         while (made.size() < MOVES && world.violation == null) {
             List<Move> moves = world.moves();
@@ -52,6 +57,7 @@ class JobSimulationTest {
             }
         }
         world.recover();
+        world.recreations.forEach((writer, count) -> recreations.merge(writer, count, Integer::sum));
         return world.violation == null ? null : world.violation + ", with seed " + seed + " of " + setup + ": " + made;
     }
 
@@ -59,8 +65,26 @@ class JobSimulationTest {
     @MethodSource("setups")
     void promisesHold(Setup setup) {
         for (int seed : Seeds.of(60, 2_000)) {
-            assertThat(run(setup, Set.of(), seed)).isNull();
+            assertThat(run(setup, Set.of(), seed, false)).isNull();
         }
+    }
+
+    @Test
+    void deletedRowRepeatsNoRunThatItsWriterHasSeen() {
+        for (Setup setup : setups()) {
+            for (int seed : Seeds.of(30, 2_000)) {
+                assertThat(run(setup, Set.of(), seed, true)).isNull();
+            }
+        }
+        // The row moves back in the middle of another node's poll.
+        assertThat(run(
+                        new Setup(Mode.EXACTLY_ONCE, false, DueSlots.MAX_COUNTED, 2, true, List.of()),
+                        Set.of(),
+                        770_750,
+                        true))
+                .isNull();
+        System.out.println(recreations);
+        assertThat(recreations).containsOnlyKeys("leader", "follower", "new process");
     }
 
     /** {@link JobSearchTest} finds the rare case of the remaining rule. */
@@ -74,12 +98,13 @@ class JobSimulationTest {
         "HEARTBEAT_CHANGES_ROW, two runs overlap",
         "LIMIT_OF_HOLDER, two runs overlap",
         "FAILURE_LEAVES_OPEN, a slot is lost",
-        "OUTBID_ONLY_WHEN_LATE, the group outbids"
+        "OUTBID_ONLY_WHEN_LATE, the group outbids",
+        "VANISHED_ROW_IS_RECREATED, a slot commits twice"
     })
     void eachRuleIsNeeded(JobRule rule, String broken) {
         for (int seed = 0; seed < 5_000; seed++) {
             for (Setup setup : setups()) {
-                String found = run(setup, Set.of(rule), seed);
+                String found = run(setup, Set.of(rule), seed, rule == JobRule.VANISHED_ROW_IS_RECREATED);
                 if (found != null && found.startsWith(broken)) {
                     return;
                 }

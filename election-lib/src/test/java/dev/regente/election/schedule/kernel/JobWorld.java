@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A simulation of one job in virtual time: its kernels on a few nodes, their store, and all faults that can hit them.
@@ -33,8 +34,12 @@ final class JobWorld {
      */
     record Setup(Mode mode, boolean repeats, int catchUp, int period, boolean movesToGroup, List<Integer> skews) {}
 
-    /** The limits of a run. Pauses, crashes, lost messages, failed work and wrong clocks count as faults. */
-    record Bounds(int nodes, int seconds, int elections, int faults) {}
+    /**
+     * The limits of a run. Pauses, crashes, lost messages, failed work and wrong clocks count as faults.
+     *
+     * @param deletesRows whether an operator deletes rows, which is a fault too
+     */
+    record Bounds(int nodes, int seconds, int elections, int faults, boolean deletesRows) {}
 
     enum Kind {
         POLL,
@@ -50,7 +55,9 @@ final class JobWorld {
         LOSE_ANSWER,
         FAIL_WORK,
         LOSE_ANSWER_TO_COMMIT,
-        SET_CLOCK;
+        SET_CLOCK,
+        DELETE_ROW,
+        EMPTY_STORE;
 
         boolean isFault() {
             return compareTo(PAUSE) >= 0;
@@ -80,11 +87,18 @@ final class JobWorld {
     private int processes;
     private long lastToken = 1;
     private long tokenOfLastClaim;
+    /** The slot that the next commit must have; null if the job is new, or was taken for new after its row vanished. */
+    private Instant nextToCommit;
+    /** A deleted lock is as good as an expired one. Its count of heartbeats also starts again, which can hide one later. */
+    private boolean wasLockDeleted;
     /** The node that is in the middle of a poll and not paused; or null. */
     private Node active;
 
     /** What is broken, or null. */
     String violation;
+
+    /** How often a vanished row was written again, by who wrote it. */
+    final Map<String, Integer> recreations = new LinkedHashMap<>();
 
     private final class Node implements JobEventListener {
         final int id;
@@ -102,6 +116,12 @@ final class JobWorld {
         int lastHeartbeat;
         boolean wasSilent;
         boolean isSlotLate;
+        /** The job's row as this process has last seen it; null if it never has, or no rows are deleted. */
+        Run seenRow;
+
+        boolean hasSeenRowAsFollower;
+        /** Whether another node has recreated the row without the claim whose work this node is about to begin. */
+        boolean isClaimForgotten;
 
         Node(int id) {
             this.id = id;
@@ -114,6 +134,15 @@ final class JobWorld {
             kernel = new SlotKernel(slots, Instant.ofEpochSecond(time + skew), lock, this, removed);
             isPolling = false;
             work = null;
+            seenRow = null;
+            isClaimForgotten = false;
+        }
+
+        void see(RowKey key, JobStateRow row) {
+            if (bounds.deletesRows() && key.equals(RowKey.LAST) && row instanceof Run run) {
+                seenRow = run;
+                hasSeenRowAsFollower = false;
+            }
         }
 
         boolean leadsGroup() {
@@ -162,6 +191,9 @@ final class JobWorld {
         if (active != null) {
             add(moves, active, Kind.STEP, Kind.PAUSE, Kind.CRASH, Kind.LOSE_REQUEST, Kind.LOSE_ANSWER);
             return moves;
+        }
+        if (bounds.deletesRows() && store.containsKey(RowKey.LAST)) {
+            add(moves, nodes.get(0), Kind.DELETE_ROW, Kind.EMPTY_STORE);
         }
         for (Node node : nodes) {
             if (node.work != null) {
@@ -218,6 +250,11 @@ final class JobWorld {
                 node.start();
             }
             case SET_CLOCK -> node.skew = move.skew();
+            case DELETE_ROW -> store.remove(RowKey.LAST);
+            case EMPTY_STORE -> {
+                store.clear();
+                wasLockDeleted = true;
+            }
         }
     }
 
@@ -238,6 +275,15 @@ final class JobWorld {
                             setup.mode(), setup.repeats(), setup.catchUp(), node.limit, false, node.leadsGroup()),
                     Instant.ofEpochSecond(time + node.skew));
             readTokenAndTime(node);
+            // A follower reads the row only now and then.
+            if (bounds.deletesRows()
+                    && node.token == 0
+                    && time % 3 == 0
+                    && store.get(RowKey.LAST) instanceof Run last) {
+                node.kernel.onLastRunRead(last);
+                node.see(RowKey.LAST, last);
+                node.hasSeenRowAsFollower = true;
+            }
         }
     }
 
@@ -246,6 +292,7 @@ final class JobWorld {
         active = null;
         node.kernel.beginPoll(null, Instant.EPOCH);
         node.isPolling = false;
+        node.isClaimForgotten = false;
         node.isSlotLate = false;
         node.wasSilent = false;
         node.seenToken = 0;
@@ -267,8 +314,11 @@ final class JobWorld {
             beginWork(node, work);
         } else if (how == Kind.STEP && step instanceof Step.Read read) {
             read.answer().accept(store.get(read.key()));
+            node.see(read.key(), store.get(read.key()));
         } else if (how == Kind.STEP && step instanceof Step.Replace write) {
-            write.answer().accept(replace(node, write.key(), write.expected(), write.next()));
+            boolean isWritten = replace(node, write.key(), write.expected(), write.next());
+            write.answer().accept(isWritten);
+            node.see(write.key(), isWritten ? write.next() : null);
         } else {
             if (how == Kind.LOSE_ANSWER && step instanceof Step.Replace write) {
                 replace(node, write.key(), write.expected(), write.next());
@@ -282,12 +332,33 @@ final class JobWorld {
         if (!Objects.equals(store.get(key), expected)) {
             return false;
         }
+        if (key.equals(RowKey.LAST) && expected == null && time > START) {
+            forgetRunsUnknownTo(node);
+        }
         store.put(key, next);
         if (next instanceof Lock) {
             node.lastHeartbeat = time;
             node.wasSilent &= node.lock.needsHeartbeats();
         }
         return true;
+    }
+
+    /** The node writes a row that has vanished. Only the runs whose end it has not seen may be repeated. */
+    private void forgetRunsUnknownTo(Node node) {
+        Run seen = node.seenRow;
+        Predicate<Instant> isUnknown =
+                slot -> seen == null || slot.isAfter(seen.slot()) || (slot.equals(seen.slot()) && !seen.done());
+        begun.keySet().removeIf(isUnknown);
+        committed.removeIf(isUnknown);
+        tokenOfLastClaim = 0;
+        // An outdated row makes a slot look late to the polls that are in progress.
+        nodes.forEach(each -> each.isSlotLate |= each.isPolling);
+        nodes.forEach(each -> each.isClaimForgotten |=
+                each != node && each.work == null && !each.kernel.needsToken() && each.isPolling);
+        nextToCommit =
+                seen == null || seen.token() == 0 ? null : seen.done() ? slots.nextSlotAfter(seen.slot()) : seen.slot();
+        recreations.merge(
+                seen == null ? "new process" : node.hasSeenRowAsFollower ? "follower" : "leader", 1, Integer::sum);
     }
 
     private void heartbeat(Node node) {
@@ -301,6 +372,11 @@ final class JobWorld {
     private void beginWork(Node node, Step.Work work) {
         node.work = work;
         active = null;
+        node.wasSilent |= wasLockDeleted;
+        if (node.isClaimForgotten) {
+            node.isClaimForgotten = false;
+            return;
+        }
         Begin first = begun.put(work.run().slot(), new Begin(work.run().token(), node.wasSilent));
         // A known limit while a job moves into a group: both elections have the same token, one leader is paused beyond
         // its silence limit just before its claim, and the other leader mistakes that claim for its own, whose request
@@ -333,6 +409,9 @@ final class JobWorld {
             Outcome failed = setup.mode() == Mode.EXACTLY_ONCE ? Outcome.FAILED : Outcome.UNFINISHED;
             outcome = commits && how == Kind.END_WORK ? Outcome.COMMITTED : failed;
         }
+        if (outcome == Outcome.ENDED || outcome == Outcome.COMMITTED) {
+            node.see(work.key(), work.run().asDone());
+        }
         node.work = null;
         node.kernel.onWorkEnded(outcome, Duration.ZERO);
         active = node;
@@ -347,9 +426,10 @@ final class JobWorld {
         check(!committed.contains(slot), "a slot commits twice");
         committed.add(slot);
         // a clock that is behind can make a new job begin earlier
-        boolean isInOrder = committed.size() == 1
-                ? slot.getEpochSecond() <= START + setup.period()
-                : slot.equals(slots.nextSlotAfter(committed.get(committed.size() - 2)));
+        boolean isInOrder = nextToCommit == null
+                ? slot.getEpochSecond() <= START + setup.period() || !recreations.isEmpty()
+                : slot.equals(nextToCommit);
+        nextToCommit = slots.nextSlotAfter(slot);
         check(!mustRunEverySlot() || isInOrder, "a slot is lost");
     }
 

@@ -119,7 +119,10 @@ final class Snapshots {
         } else {
             seen.put(value, seen.size());
             for (Field field : FIELDS.get(value.getClass())) {
-                add(field.get(value));
+                // The search deletes no rows, so this field decides nothing, and would only multiply the states.
+                if (!field.getName().equals("lastKnownRun")) {
+                    add(field.get(value));
+                }
             }
         }
     }

@@ -1,0 +1,65 @@
+package dev.regente.election.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.schedule.SlotStore.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests a job whose row is deleted or restored after node 1 has run two slots. */
+class VanishedRowTest {
+    private final JobCluster nodes = new JobCluster(Duration.ofMinutes(1));
+
+    @BeforeEach
+    void runTwoSlots() {
+        nodes.jobs.values().forEach(job -> job.catchesUp(100).repeatsInterrupted());
+        nodes.lead(1, 1);
+        nodes.at(120).poll(1);
+        assertThat(nodes.ran).containsExactly("n1 60", "n1 120");
+        nodes.ran.clear();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "1, true", "2, false", "2, true"})
+    void nodeThatHasSeenTheRowContinuesAfterIt(int leader, boolean deletesAllRows) {
+        nodes.at(130).poll(2);
+        nodes.store.rows.keySet().removeIf(row -> deletesAllRows || row.equals("job"));
+        nodes.at(200).poll(2);
+        nodes.lead(leader, leader);
+        nodes.at(240).poll(leader);
+        assertThat(nodes.ran).containsExactly("n" + leader + " 180", "n" + leader + " 240");
+    }
+
+    @Test
+    void followerLearnsThatALongRunHasEnded() {
+        Slot done = nodes.store.rows.put("job", new Slot(Instant.ofEpochSecond(120), 1, false));
+        nodes.at(130).poll(2);
+        nodes.store.rows.put("job", done);
+        nodes.at(135).poll(2);
+        nodes.store.rows.clear();
+        nodes.lead(2, 2);
+        nodes.at(180).poll(2);
+        assertThat(nodes.ran).containsExactly("n2 180");
+    }
+
+    @Test
+    void processThatNeverSawTheRowStartsFromItsDeployment() {
+        nodes.store.rows.clear();
+        nodes.at(190).deploy(2, Schedule.every(Duration.ofMinutes(1)));
+        nodes.lead(2, 2);
+        nodes.at(195).poll(2);
+        nodes.at(240).poll(2);
+        assertThat(nodes.ran).containsExactly("n2 240");
+    }
+
+    @Test
+    void restoredOlderRowRepeatsTheRunsThatItLost() {
+        nodes.store.rows.put("job", new Slot(Instant.ofEpochSecond(60), 1, true));
+        nodes.at(180).poll(1);
+        assertThat(nodes.ran).containsExactly("n1 120", "n1 180");
+    }
+}
