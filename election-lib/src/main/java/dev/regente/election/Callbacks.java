@@ -3,6 +3,7 @@ package dev.regente.election;
 import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.eligibility.LeadershipObjection;
 import dev.regente.election.loop.Durations;
+import dev.regente.election.loop.ExitingThreads;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.SupervisedThread;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,8 @@ final class Callbacks {
     Duration taskLimit = TASK_LIMIT;
     /** The monotonic clock that times the waits for the leader's work. */
     LongSupplier workClock = NanoClock::nanos;
+    /** Finds the threads that are in {@code System.exit}. */
+    Supplier<List<Thread>> exitingThreads = ExitingThreads::find;
 
     Consumer<Lead> elected = lead -> {};
     BiConsumer<Lead, RevokeReason> revoked = (lead, reason) -> {};
@@ -113,6 +117,7 @@ final class Callbacks {
         copy.task = task;
         copy.taskLimit = taskLimit;
         copy.workClock = workClock;
+        copy.exitingThreads = exitingThreads;
         copy.elected = elected;
         copy.revoked = revoked;
         copy.leaderChanged = leaderChanged;

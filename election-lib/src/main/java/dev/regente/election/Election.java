@@ -141,6 +141,10 @@ public final class Election implements LeaderElection, AutoCloseable {
      * returned. If {@code onRevoked} has not returned within 3 seconds, the future completes on another thread. The
      * future does not wait for any callback if the transfer is refused, or if this method was called from a callback.
      *
+     * <p>If the {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task} or one of its stop hooks calls this
+     * method, the successor waits for neither of them, because the caller may wait for the result. Use {@link #stepDown}
+     * there.
+     *
      * @param target the number of the node that is to take over, or 0 to let the leader choose the best follower
      * @return the result; a refused transfer is reported as a result with a reason, never as an exception
      */
@@ -154,7 +158,12 @@ public final class Election implements LeaderElection, AutoCloseable {
                 : local.requireDriver().handOff(to);
     }
 
-    /** Gives up the leadership, if this node has it. The node is then not a candidate for the given time. */
+    /**
+     * Gives up the leadership, if this node has it. The node is then not a candidate for the given time. Does not block.
+     *
+     * <p>The successor waits for the {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task} and its stop hooks.
+     * If the task itself calls this method, it is asked to stop as usual, and the successor waits only for the hooks.
+     */
     public void stepDown(Duration duration) {
         control.request(new ElectionRequest.StepDown(duration, "asked"));
     }
@@ -189,6 +198,9 @@ public final class Election implements LeaderElection, AutoCloseable {
      * up to 5 more seconds for the callbacks. It waits even if the calling thread is interrupted. Afterwards this node
      * does not lead, and no callback starts except a pending {@code onRevoked}. May be called more than once; a call
      * before {@link #start} prevents the start.
+     *
+     * <p>If the task or one of its stop hooks calls this method, neither the call nor the successor waits for them,
+     * because the call would wait for itself.
      */
     @Override
     public void close() {

@@ -416,8 +416,8 @@ public final class ElectionBuilder {
      * <p>Before a shutdown, a transfer or a step-down, the node renews its lease until the task has returned, so the
      * successor's work does not overlap with it. After 30 seconds a warning shows the task's stack; a transfer is then
      * refused, and anything else proceeds. If a transfer is refused, the task starts again once it has returned. A call
-     * that the task itself makes does not wait for it. Nor does the successor after a lost lease, but this node is no
-     * candidate until the task has returned.
+     * that the task itself makes does not wait for it, though {@link Election#stepDown} waits for its stop hooks. After a
+     * lost lease the successor does not wait, but this node is no candidate until the task has returned.
      *
      * <p>If the task returns by itself, the node goes on leading, and keeps its stop hooks for the end. If it throws,
      * they run, and the node steps down with the back-off of {@link #stepDownWhenOnElectedFails()}.

@@ -1,5 +1,6 @@
 package dev.regente.election;
 
+import dev.regente.election.WorkPause.Ending;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.ExitingThreads;
 import dev.regente.election.loop.Log;
@@ -21,6 +22,9 @@ final class LeaderTaskRunner {
     private static final Log LOG = Log.of("dev.regente.election.Election");
     /** How long a task may take to stop before the log and {@code explain()} mention it. */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** How long a callback's {@code System.exit} waits for the run, which may itself be waiting for that callback. */
+    private static final Duration EXIT_GRACE = Duration.ofSeconds(5);
 
     private static final int MAX_EXPLAINED_FRAMES = 40;
 
@@ -53,9 +57,13 @@ final class LeaderTaskRunner {
         long stopNanos;
         boolean hasReturned;
         boolean haveHooksStarted;
+        boolean haveHooksEnded;
         boolean hasLostLeadership;
         /** Whether the node has left the election without this run, and has logged that. */
         boolean isAbandoned;
+        /** When a callback was first found in {@code System.exit}, or null. */
+        @Nullable
+        Long exitNanos;
         /** See {@link #watchOverdueWork}. */
         Runnable onEnd = () -> {};
 
@@ -110,7 +118,7 @@ final class LeaderTaskRunner {
         return current != null && !current.isIdle();
     }
 
-    /** Runs a callback of this election. If it exits the process, nobody waits for the task. */
+    /** Runs a callback of this election. If it exits the process, the task gets only {@link #EXIT_GRACE}. */
     void runCallback(Runnable callback) {
         inCallback = Thread.currentThread();
         try {
@@ -192,48 +200,79 @@ final class LeaderTaskRunner {
         startIfWanted();
     }
 
+    /** Stops the task even if it has requested the pause itself. */
+    synchronized void stopForStepDown() {
+        if (isRunning()) {
+            requestStop();
+        }
+    }
+
     /**
-     * Waits until a paused task and its hooks have returned, unless it is the requester or {@link #isCutShortByExit}.
+     * Waits until a paused task and its hooks have returned, as far as {@link #isAwaited} says so.
      *
-     * @param outcome what happens at the limit, for the warning
-     * @param leaves whether the node leaves the election. If not, the loss of the leadership ends the wait
-     * @return false if the limit was reached
+     * @return false if the limit was reached, or the time that is left after a callback's {@code System.exit}
      */
-    boolean awaitReturn(Thread requester, String outcome, boolean leaves) {
+    boolean awaitReturn(Thread requester, Ending ending) {
         Run run;
+        boolean isCutOffByExit;
         synchronized (this) {
             run = current;
-            BooleanSupplier isAwaited = () -> run != null
-                    && current == run
-                    && run.stop.isRequested()
-                    && !run.owns(requester)
-                    && !(leaves ? run.isAbandoned : run.hasLostLeadership)
-                    && !isCutShortByExit(run);
-            waitWhile(() -> isAwaited.getAsBoolean() && !isPastLimit());
-            if (!isAwaited.getAsBoolean()) {
+            waitWhile(() -> isAwaited(run, requester, ending) && !isPastLimit() && !isExitGraceOver(run));
+            if (!isAwaited(run, requester, ending)) {
                 return true;
             }
-            run.isAbandoned |= leaves;
+            run.isAbandoned |= ending == Ending.LEAVE;
+            isCutOffByExit = !isPastLimit();
         }
-        LOG.warn(
-                "{} has not returned within {} of its interrupt, so {}. Let the task end on Lead.isStopRequested(), close"
-                        + " what it blocks on with Lead.onStop, or give whileLeader a longer limit",
-                name,
-                Durations.format(callbacks.taskLimit),
-                outcome,
-                run.captureStack());
+        if (isCutOffByExit) {
+            LOG.warn(
+                    "{} or one of its stop hooks still runs {} after a callback called System.exit, and is cut off. To"
+                            + " give them their whole limit, exit on a thread of your own",
+                    name,
+                    Durations.format(EXIT_GRACE),
+                    run.captureStack());
+        } else {
+            LOG.warn(
+                    "{} has not returned within {} of its interrupt, so {}. Let the task end on Lead.isStopRequested(),"
+                            + " close what it blocks on with Lead.onStop, or give whileLeader a longer limit",
+                    name,
+                    Durations.format(callbacks.taskLimit),
+                    ending.outcomeAtLimit,
+                    run.captureStack());
+        }
         return false;
     }
 
     /**
-     * Returns whether this election's task, hook or callback has called {@code System.exit}. An exit on another thread of
-     * the library, such as that of another election, counts only if the run is working beside its successor.
+     * Returns whether a request must still wait for the run. It does not wait for a run that may be waiting for it: one
+     * that has made the request, or has called {@code System.exit}. A step-down has no result to wait for, so only the
+     * task is exempt from its own, because it may wait for the end of its leadership.
      */
-    private boolean isCutShortByExit(Run run) {
-        return ExitingThreads.find().stream()
-                .anyMatch(thread -> run.owns(thread)
-                        || thread == inCallback
-                        || (run.hasLostLeadership && thread.getName().startsWith("regente-")));
+    private boolean isAwaited(@Nullable Run run, Thread requester, Ending ending) {
+        if (run == null || run != current || !run.stop.isRequested()) {
+            return false;
+        }
+        boolean isExempt =
+                ending == Ending.STEP_DOWN ? requester == run.worker && run.haveHooksEnded : run.owns(requester);
+        return !isExempt
+                && !(ending == Ending.LEAVE ? run.isAbandoned : run.hasLostLeadership)
+                && callbacks.exitingThreads.get().stream().noneMatch(run::owns);
+    }
+
+    /**
+     * Returns whether {@link #EXIT_GRACE} has passed since a callback of this election was found in {@code System.exit}.
+     * An exit on another thread of the library, such as that of another election, counts only if the run is working
+     * beside its successor.
+     */
+    private boolean isExitGraceOver(Run run) {
+        long now = callbacks.workClock.getAsLong();
+        if (run.exitNanos == null
+                && callbacks.exitingThreads.get().stream()
+                        .anyMatch(thread -> thread == inCallback
+                                || (run.hasLostLeadership && thread.getName().startsWith("regente-")))) {
+            run.exitNanos = now;
+        }
+        return run.exitNanos != null && now - run.exitNanos >= EXIT_GRACE.toNanos();
     }
 
     /** An interrupt does not end the wait. */
@@ -373,11 +412,12 @@ final class LeaderTaskRunner {
     private void onThreadEnded(Run run) {
         synchronized (this) {
             run.busyThreads--;
+            run.haveHooksEnded |= Thread.currentThread() == run.hooks;
+            notifyAll();
             if (!run.hasEnded()) {
                 return;
             }
             current = null;
-            notifyAll();
             pauses++; // onEnd comes before the next run, but must not be called under the monitor
         }
         try {

@@ -14,6 +14,19 @@ final class WorkPause {
 
     private static final Log LOG = Log.of("dev.regente.election.Election");
 
+    /** How the node gives up its leadership. Except when it leaves, the loss of the leadership ends the wait. */
+    enum Ending {
+        TRANSFER("the leadership is not transferred"),
+        STEP_DOWN("the node steps down now"),
+        LEAVE("the node leaves the election now");
+
+        final String outcomeAtLimit;
+
+        Ending(String outcomeAtLimit) {
+            this.outcomeAtLimit = outcomeAtLimit;
+        }
+    }
+
     private final ElectionState state;
     private final List<PausableWork> others;
     private final Thread requester;
@@ -34,28 +47,30 @@ final class WorkPause {
 
     /** Waits for the work, and returns why the transfer must be refused if it has not ended in time. */
     Optional<String> awaitBeforeTransfer() {
-        return await("the leadership is not transferred", false);
+        return await(Ending.TRANSFER);
     }
 
+    /** Waits for the stop hooks even if the task is the requester. */
     void awaitBeforeStepDown() {
-        await("the node steps down now", false);
+        state.task.stopForStepDown();
+        await(Ending.STEP_DOWN);
     }
 
     /** Waits for the task even without a lease, because an exit of the process would cut its clean-up short. */
     void awaitBeforeLeaving() {
-        await("the node leaves the election now", true);
+        await(Ending.LEAVE);
     }
 
-    private Optional<String> await(String outcome, boolean leaves) {
+    private Optional<String> await(Ending ending) {
         Optional<String> refusal = Optional.empty();
         for (PausableWork work : others) {
             Optional<String> running = work.awaitEnd(requester, state::holdsLeadership);
             if (running.isPresent()) {
-                LOG.warn("The wait for the leader's work is over, so {}: {}", outcome, running.get());
+                LOG.warn("The wait for the leader's work is over, so {}: {}", ending.outcomeAtLimit, running.get());
                 refusal = running;
             }
         }
-        return state.task.awaitReturn(requester, outcome, leaves) ? refusal : Optional.of(TASK_RUNS);
+        return state.task.awaitReturn(requester, ending) ? refusal : Optional.of(TASK_RUNS);
     }
 
     void resume() {

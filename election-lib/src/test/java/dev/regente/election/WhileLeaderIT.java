@@ -396,7 +396,7 @@ class WhileLeaderIT {
         OTHER_THREAD
     }
 
-    /** Its task ignores the request to stop, and ends the process with 4 if it is awaited as it should be. */
+    /** Its task ignores the request to stop, and its hook ends the process with 4 if it is awaited as it should be. */
     static final class ExitingTask {
         public static void main(String[] arguments) throws Exception {
             Exit exit = Exit.valueOf(arguments[0]);
@@ -426,7 +426,7 @@ class WhileLeaderIT {
             exitIf(exit == Exit.TASK);
             lead.onStop(() -> {
                 Thread.sleep(300);
-                if (exit == Exit.OTHER_THREAD && lead.isValid()) {
+                if ((exit == Exit.OTHER_THREAD && lead.isValid()) || exit == Exit.ON_REVOKED) {
                     Runtime.getRuntime().halt(4);
                 }
                 exitIf(exit == Exit.STOP_HOOK || exit == Exit.STOP_HOOK_DURING_SHUTDOWN);
@@ -444,7 +444,7 @@ class WhileLeaderIT {
 
     @ParameterizedTest
     @EnumSource
-    void onlyAnExitFromOutsideTheElectionWaitsForTheTask(Exit exit) throws Exception {
+    void exitWaitsForTheHooksButNeverForItself(Exit exit) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String path =
                 System.getProperty("java.class.path") + File.pathSeparator + System.getProperty("jdk.module.path", "");
@@ -454,7 +454,7 @@ class WhileLeaderIT {
                 .start();
         opened.add(process::destroyForcibly);
         await(() -> !process.isAlive());
-        assertThat(process.exitValue()).isEqualTo(exit == Exit.OTHER_THREAD ? 4 : 3);
+        assertThat(process.exitValue()).isEqualTo(exit == Exit.OTHER_THREAD || exit == Exit.ON_REVOKED ? 4 : 3);
     }
 
     @Test
@@ -486,6 +486,7 @@ class WhileLeaderIT {
                     Election own = nodes.get(1);
                     if (runs.incrementAndGet() == 1) {
                         work.add(own.handOff(0).join().reason());
+                        lead.onStop(() -> work.add("the hook runs" + (lead.isValid() ? "" : " too late")));
                         own.stepDown(Duration.ZERO);
                         while (lead.isValid()) {
                             LockSupport.parkNanos(1_000_000);
@@ -496,7 +497,7 @@ class WhileLeaderIT {
                     }
                 },
                 NO_LIMIT));
-        await(() -> work.size() == 2, () -> work);
-        assertThat(work).containsExactly("nobody-to-hand-over-to", "closed");
+        await(() -> work.size() == 3, () -> work);
+        assertThat(work).containsExactly("nobody-to-hand-over-to", "the hook runs", "closed");
     }
 }

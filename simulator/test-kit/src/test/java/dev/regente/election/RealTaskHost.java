@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Drives the library's runner and gate on a clock of its own. It plays the kernel, and its monitor is the event loop. */
 public final class RealTaskHost implements TaskHost, PausableWork, AutoCloseable {
@@ -41,17 +42,27 @@ public final class RealTaskHost implements TaskHost, PausableWork, AutoCloseable
             new ElectionState("", callbacks, (lead, pause, failed) -> stepDown(lead), () -> {});
     private final WorkGate gate = new WorkGate(state, CONFIG, this::submit, this::decide);
     private Runnable onTransfer;
+    private Runnable onStepDown;
+    private volatile Thread worker;
     private long token;
     private Lead lead;
 
     @Override
     public void open(LeaderTask task, Runnable transferred) {
         onTransfer = transferred;
-        callbacks.task = task;
+        callbacks.task = own -> {
+            worker = Thread.currentThread();
+            task.run(own);
+        };
         callbacks.workClock = clock::get;
         state.pausableWork.add(this);
         state.resetForStart(CONFIG.self(), thread);
         thread.start(CONFIG.self());
+    }
+
+    @Override
+    public void watchStepDowns(Runnable steppedDown) {
+        onStepDown = steppedDown;
     }
 
     @Override
@@ -74,7 +85,8 @@ public final class RealTaskHost implements TaskHost, PausableWork, AutoCloseable
             case REFUSED_TRANSFER -> calls.add(gate.handOff(STRANGER));
             case PREEMPTION -> preempt();
             case STEP_DOWN -> stepDown(lead);
-            case CLOSE -> leave();
+            case STEP_DOWN_BY_TASK -> stepDown(lead, worker);
+            case CLOSE -> leave(() -> {});
             case LOST_LEASE -> revoke(Reason.QUORUM_LOST);
             case PROCESS_PAUSE -> lead.end();
             case NEW_TOKEN -> renew();
@@ -92,20 +104,63 @@ public final class RealTaskHost implements TaskHost, PausableWork, AutoCloseable
         }
     }
 
-    private synchronized void stepDown(Lead ending) {
+    private void stepDown(Lead ending) {
+        stepDown(ending, new Thread(() -> {}, "event loop"));
+    }
+
+    private synchronized void stepDown(Lead ending, Thread requester) {
         if (state.isLeading(ending)) {
-            gate.askAfterWork(new ElectionAsk.StepDown(0, "asked"), new Thread(() -> {}, "event loop"));
+            gate.askAfterWork(new ElectionAsk.StepDown(0, "asked"), requester);
         }
     }
 
-    private void leave() {
+    private Thread leave(Runnable afterWait) {
         WorkPause pause = new WorkPause(state, Thread.currentThread());
-        new Thread(() -> {
-                    pause.awaitBeforeLeaving();
-                    revoke(Reason.CLOSED);
-                    pause.resume();
-                })
-                .start();
+        Thread closing = new Thread(() -> {
+            pause.awaitBeforeLeaving();
+            afterWait.run();
+            revoke(Reason.CLOSED);
+            pause.resume();
+        });
+        closing.start();
+        return closing;
+    }
+
+    /** Plays {@code System.exit} on a thread of the task or its hooks. Returns when the process would end. */
+    public void exitOn(Supplier<Thread> exiting) {
+        callbacks.exitingThreads = () -> Stream.ofNullable(exiting.get()).toList();
+        Thread closing = leave(() -> {});
+        await("the exit does not wait for itself", () -> !closing.isAlive());
+    }
+
+    /**
+     * Plays {@code System.exit} in a callback, and lets some time pass.
+     *
+     * @param meanwhile is called after that time, before this method waits for the end of the process
+     * @param onEnd is called when the process would end
+     */
+    public void exitInCallback(Duration time, Runnable meanwhile, Runnable onEnd) {
+        CompletableFuture<Thread> exiting = new CompletableFuture<>();
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        state.queueOptionalCallback("the exit", () -> {
+            exiting.complete(Thread.currentThread());
+            ended.join();
+        });
+        List<Thread> found = List.of(exiting.join());
+        callbacks.exitingThreads = () -> found;
+        Thread closing = leave(onEnd);
+        await(() -> !closing.isAlive() || closing.getState() == Thread.State.TIMED_WAITING);
+        passTime(time);
+        meanwhile.run();
+        await("the process ends", () -> !closing.isAlive());
+        ended.complete(null);
+    }
+
+    private void passTime(Duration time) {
+        synchronized (state.task) {
+            clock.addAndGet(time.toNanos());
+            state.task.notifyAll();
+        }
     }
 
     private synchronized void renew() {
@@ -117,10 +172,7 @@ public final class RealTaskHost implements TaskHost, PausableWork, AutoCloseable
 
     private void passLimit() {
         await("the calls return at the limit", () -> {
-            clock.addAndGet(callbacks.taskLimit.toNanos());
-            synchronized (state.task) {
-                state.task.notifyAll();
-            }
+            passTime(callbacks.taskLimit);
             return hasAnswered();
         });
     }
@@ -131,6 +183,9 @@ public final class RealTaskHost implements TaskHost, PausableWork, AutoCloseable
 
     private void decide(Ask ask) {
         if (ask instanceof ElectionAsk.StepDown) {
+            if (leads() && !state.task.isPastLimit()) {
+                onStepDown.run();
+            }
             revoke(Reason.STEPPED_DOWN);
         } else if (ask instanceof ElectionAsk.HandOff transfer) {
             boolean isDone = leads() && transfer.target().equals(FOLLOWER);

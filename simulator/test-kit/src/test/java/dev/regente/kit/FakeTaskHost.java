@@ -39,7 +39,7 @@ final class FakeTaskHost implements TaskHost {
     public void apply(Cause cause) {
         switch (cause) {
             case TRANSFER, REFUSED_TRANSFER, PREEMPTION -> stopInBackground(RevokeReason.HANDED_OFF);
-            case STEP_DOWN -> stopInBackground(RevokeReason.STEPPED_DOWN);
+            case STEP_DOWN, STEP_DOWN_BY_TASK -> stopInBackground(RevokeReason.STEPPED_DOWN);
             case CLOSE -> stopInBackground(RevokeReason.CLOSED);
             case LOST_LEASE -> election.loseLeader();
             case PROCESS_PAUSE -> election.loseLeadAfter(1);

@@ -8,6 +8,7 @@ import dev.regente.election.RealTaskHost;
 import dev.regente.kit.TaskHost.Cause;
 import dev.regente.support.Await;
 import dev.regente.support.Seeds;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /**
  * One property for all runners of the leader's task. A seed draws the task's behaviour, and rounds of causes that end it.
  * Each hook must run once, no two runs may overlap, every call must return, and the work must go on after each round.
+ * A step-down must follow the hooks. The real runner also meets {@code System.exit}.
  */
 class LeaderWorkIT {
     private static final int[] SEEDS = Seeds.of(60, 2_000);
@@ -35,15 +37,26 @@ class LeaderWorkIT {
         RETURNS
     }
 
+    private enum Exit {
+        IN_CALLBACK,
+        IN_CALLBACK_WHILE_WORK_HANGS,
+        IN_WORK
+    }
+
     private final Map<String, Integer> drawn = new TreeMap<>();
+    private final Map<String, Integer> drawnExits = new TreeMap<>();
 
     @Test
     void realRunner() {
         for (int seed : SEEDS) {
             try (RealTaskHost host = new RealTaskHost()) {
-                new Trial(host, seed).check();
+                Trial trial = new Trial(host, seed);
+                trial.check();
+                trial.checkExit(host);
             }
         }
+        System.out.println(drawnExits);
+        assertThat(drawnExits).hasSize(2 * Exit.values().length);
     }
 
     @Test
@@ -80,9 +93,15 @@ class LeaderWorkIT {
         volatile boolean isToldByHook;
         volatile boolean hasLeftLoop;
         volatile boolean hasReturned;
+        /** The thread of the task or hook whose clean-up a slow round holds. */
+        volatile Thread slowThread;
 
         boolean hasEnded() {
-            return hasReturned && hooks.stream().allMatch(count -> count.get() > 0);
+            return hasReturned && haveHooksEnded();
+        }
+
+        boolean haveHooksEnded() {
+            return hooks.stream().allMatch(count -> count.get() > 0);
         }
     }
 
@@ -114,6 +133,12 @@ class LeaderWorkIT {
 
         void check() {
             host.open(this::work, () -> requireNoWork("a transfer"));
+            host.watchStepDowns(() -> {
+                // A hook that is added after the request to stop runs on the task's thread.
+                if (runs.stream().anyMatch(run -> run.isReady && !run.haveHooksEnded())) {
+                    violations.add("a hook has not ended at a step-down");
+                }
+            });
             for (int round = 0; round < ROUNDS; round++) {
                 playRound(awaitWork());
             }
@@ -125,6 +150,28 @@ class LeaderWorkIT {
             assertThat(runs.stream().flatMap(run -> run.hooks.stream()))
                     .as("%s", history)
                     .allMatch(count -> count.get() == 1);
+        }
+
+        void checkExit(RealTaskHost real) {
+            Run run = awaitWork();
+            Exit exit = draw(Exit.values());
+            boolean hasLostLease = random.nextBoolean();
+            String name = exit + (hasLostLease ? " without the lease" : "");
+            history.add(name);
+            drawnExits.merge(name, 1, Integer::sum);
+            holdsCleanUp = true;
+            if (hasLostLease) {
+                host.apply(Cause.LOST_LEASE);
+            }
+            switch (exit) {
+                case IN_CALLBACK ->
+                    real.exitInCallback(
+                            Duration.ofMillis(4_999), () -> holdsCleanUp = false, () -> requireNoWork("the exit"));
+                case IN_CALLBACK_WHILE_WORK_HANGS -> real.exitInCallback(Duration.ofSeconds(5), () -> {}, () -> {});
+                case IN_WORK -> real.exitOn(() -> run.slowThread);
+            }
+            holdsCleanUp = false;
+            await("the task and its hooks end", run::hasEnded);
         }
 
         private void playRound(Run run) {
@@ -216,6 +263,7 @@ class LeaderWorkIT {
         private void work(Lead own) throws InterruptedException {
             requireNoWork("the start of the next run");
             Run run = new Run();
+            run.slowThread = hasSlowHook ? null : Thread.currentThread();
             lead = own;
             runs.add(run);
             try {
@@ -238,6 +286,9 @@ class LeaderWorkIT {
         private void addHooks(Run run, Lead own) throws InterruptedException {
             addHook(run, own, () -> {
                 run.isToldByHook = true;
+                if (hasSlowHook) {
+                    run.slowThread = Thread.currentThread();
+                }
                 host.blockUntil(() -> !hasSlowHook || !holdsCleanUp);
             });
             addHook(run, own, () -> {

@@ -73,7 +73,7 @@ final class SimulatedTaskHost implements TaskHost {
         switch (cause) {
             case TRANSFER, PREEMPTION -> giveUp(new ElectionAsk.HandOff(FOLLOWER));
             case REFUSED_TRANSFER -> giveUp(new ElectionAsk.HandOff(NodeId.of(9)));
-            case STEP_DOWN, CLOSE -> giveUp(new ElectionAsk.StepDown(0, "asked"));
+            case STEP_DOWN, STEP_DOWN_BY_TASK, CLOSE -> giveUp(new ElectionAsk.StepDown(0, "asked"));
             case LOST_LEASE -> revoke(Reason.QUORUM_LOST);
             case PROCESS_PAUSE -> publish(new ElectionNotice.LeadUntil(token, now));
             case NEW_TOKEN -> {

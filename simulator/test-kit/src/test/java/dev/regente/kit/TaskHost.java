@@ -13,6 +13,7 @@ public interface TaskHost {
         REFUSED_TRANSFER,
         PREEMPTION,
         STEP_DOWN,
+        STEP_DOWN_BY_TASK,
         CLOSE,
         LOST_LEASE,
         /** The task can see the end of the lease before the election does. */
@@ -25,6 +26,9 @@ public interface TaskHost {
 
     /** Sets the task, and what to call at the moment of a transfer. */
     void open(LeaderTask task, Runnable onTransfer);
+
+    /** Sets what to call at the moment of a step-down that has not reached its limit. */
+    default void watchStepDowns(Runnable onStepDown) {}
 
     void elect();
 
