@@ -19,8 +19,10 @@ import dev.regente.election.spring.internal.database.DatabaseStoreFactory;
 import dev.regente.election.spring.internal.groups.GroupNodeFactory;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.internal.node.ApplicationEligibility;
+import dev.regente.election.spring.internal.node.ElectedListenerFailures;
 import dev.regente.election.spring.internal.node.ElectionLifecycle;
 import dev.regente.election.spring.internal.node.LeadershipEventPublisher;
+import dev.regente.election.spring.internal.node.StepDowns;
 import java.nio.file.Path;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
@@ -70,6 +72,7 @@ public class ElectionAutoConfiguration {
             ElectionProperties properties,
             Environment environment,
             LeadershipEventPublisher events,
+            ElectedListenerFailures listenerFailures,
             ApplicationEligibility eligibility,
             ObjectProvider<ElectionMetrics> metrics,
             ObjectProvider<ElectionCustomizer> customizers,
@@ -84,7 +87,14 @@ public class ElectionAutoConfiguration {
                     if (components != null) {
                         components.wakeWatcher();
                     }
-                    events.publishElected(lead);
+                    if (work != null) {
+                        work.warnOfUnscheduledJobs();
+                    }
+                    if (stepsDown) {
+                        listenerFailures.callListeners(lead, () -> events.publishElected(lead));
+                    } else {
+                        events.publishElected(lead);
+                    }
                 })
                 .onRevoked((lead, reason) -> {
                     if (components != null) {
@@ -93,6 +103,7 @@ public class ElectionAutoConfiguration {
                     if (work != null) {
                         work.warnOfRunningJobs(reason);
                     }
+                    listenerFailures.onRevoked();
                     events.publishRevoked(lead, reason);
                 })
                 .onLeaderChanged(events::publishLeaderChanged);
@@ -133,8 +144,17 @@ public class ElectionAutoConfiguration {
     /** Creates the bean that decides whether the application is fit to be the leader. */
     @Bean
     ApplicationEligibility regenteEligibility(
-            ApplicationAvailability availability, ObjectProvider<EligibilityCheck> checks) {
-        return new ApplicationEligibility(availability, checks);
+            ApplicationContext context, ApplicationAvailability availability, ObjectProvider<EligibilityCheck> checks) {
+        return new ApplicationEligibility(context, availability, checks);
+    }
+
+    /** Creates the bean that decides when to step down after a listener of {@code Elected} has failed. */
+    @Bean
+    ElectedListenerFailures regenteListenerFailures(
+            ObjectProvider<Election> election, ObjectProvider<ElectionMetrics> metrics) {
+        return new ElectedListenerFailures(
+                () -> StepDowns.makeWay(election.getObject()),
+                () -> metrics.forEach(each -> each.callbackFailed("onElected")));
     }
 
     /** Creates the factory for the election nodes of job groups, each of which elects its own leader. */

@@ -8,6 +8,7 @@ import dev.regente.election.spring.internal.components.LeaderOnlyComponents;
 import dev.regente.election.spring.internal.fence.FenceWaits;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyMethod;
+import dev.regente.election.spring.internal.node.ElectedListenerFailures;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,15 @@ record ElectionHealth(Optional<String> downReason, Map<String, Object> details) 
             all.put("stoppedComponents", ended);
         }
         return new ElectionHealth(downReason.or(components::whyNotRunning), all);
+    }
+
+    /** Adds the failure of a listener of {@code Elected} to the details. It leaves the result up, as the jobs still run. */
+    ElectionHealth withFailedListener(@Nullable ElectedListenerFailures listeners) {
+        Map<String, Object> all = new LinkedHashMap<>(details);
+        if (listeners != null) {
+            listeners.describeFailure().ifPresent(why -> all.put("electedListenerFailed", why));
+        }
+        return new ElectionHealth(downReason, all);
     }
 
     /** Returns this result, or DOWN if transactions are waiting for a row lock to check their fencing token. */

@@ -4,6 +4,7 @@ import dev.regente.election.LeaderElection;
 import dev.regente.election.spring.internal.components.LeaderOnlyComponents;
 import dev.regente.election.spring.internal.fence.FenceWaits;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
+import dev.regente.election.spring.internal.node.ElectedListenerFailures;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -35,9 +36,13 @@ public class HealthForBoot3 {
 
     @Bean
     HealthIndicator electionJobsHealthIndicator(
-            LeaderOnlyJobs jobs, ObjectProvider<LeaderOnlyComponents> components, ObjectProvider<FenceWaits> waits) {
+            LeaderOnlyJobs jobs,
+            ObjectProvider<LeaderOnlyComponents> components,
+            ObjectProvider<FenceWaits> waits,
+            ObjectProvider<ElectedListenerFailures> listeners) {
         return () -> toHealth(ElectionHealth.checkJobs(jobs)
                 .withFailedComponents(components.getIfAvailable())
+                .withFailedListener(listeners.getIfAvailable())
                 .withBlockedFences(waits.getIfAvailable()));
     }
 

@@ -13,7 +13,8 @@ import dev.regente.election.RevokeReason;
  * }</pre>
  *
  * <p>Listeners are called one after the other, in the order of the changes. If a listener for {@link Elected} throws an
- * exception, this node gives up the leadership, so that another node does the work. Give lasting work to a {@link
+ * exception, Spring calls no later one, and this node gives up the leadership, so that another node can try. If it fails
+ * again, the node first runs its other work, for a time that doubles from one minute. Give lasting work to a {@link
  * LeaderOnly} component instead, because the next leader does not wait for a listener.
  */
 public sealed interface LeadershipEvent {

@@ -6,14 +6,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.spring.internal.groups.JobGroup;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.testing.FakeElection;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.ScheduledTask;
 
-/** A daily method on Spring's scheduler, which has one thread. */
+/** Daily methods on Spring's scheduler, which has one thread. */
 class FixedDelayIT {
     private static final List<String> EVENTS = new CopyOnWriteArrayList<>();
     private static final Semaphore TICKS = new Semaphore(0);
@@ -61,6 +75,109 @@ class FixedDelayIT {
             TICKS.acquire(8);
             assertThat(group.watchOverdueWork(onEnd)).isFalse();
             assertThat(EVENTS).containsExactly("runs", "overdue work ends");
+        }
+    }
+
+    /** Keeps the futures of the starter's polling tasks. */
+    @SuppressWarnings("serial")
+    static class Scheduler extends ThreadPoolTaskScheduler {
+        final List<ScheduledFuture<?>> polls = new CopyOnWriteArrayList<>();
+
+        @Override
+        public ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
+            ScheduledFuture<?> future = super.schedule(task, trigger);
+            if (task.toString().startsWith("catch-up")) {
+                polls.add(future);
+            }
+            return future;
+        }
+
+        /** Waits until the calls that are due have ended, and returns whether nothing polls any more. */
+        boolean hasStoppedPolling() throws Exception {
+            submit(() -> {}).get();
+            return !polls.isEmpty() && polls.stream().allMatch(Future::isCancelled);
+        }
+    }
+
+    @EnableScheduling
+    @Import(Scheduler.class)
+    static class Poller {
+        private final List<Instant> ends = new CopyOnWriteArrayList<>();
+
+        @Scheduled(fixedDelayString = "P1D")
+        @LeaderOnly
+        public void poll() {
+            ends.add(Instant.now());
+        }
+
+        public List<Instant> ends() {
+            return ends;
+        }
+    }
+
+    @EnableScheduling
+    @Import(Scheduler.class)
+    static class Report {
+        @Scheduled(cron = "* * * * * *", zone = "UTC")
+        @LeaderOnly
+        public void send() {}
+    }
+
+    private static ScheduledTask findTask(ApplicationContext context, String method) {
+        return context.getBean(ScheduledAnnotationBeanPostProcessor.class).getScheduledTasks().stream()
+                .filter(task -> task.toString().matches("dev\\..*\\." + method))
+                .findAny()
+                .orElseThrow();
+    }
+
+    @Test
+    void nextCallComesOneDelayAfterTheFirstRunAndNothingPolls() throws Exception {
+        FakeElection election = FakeElection.withoutLeader();
+        try (var context = TestContext.start(election, Poller.class)) {
+            Scheduler scheduler = context.getBean(Scheduler.class);
+            assertThat(scheduler.hasStoppedPolling()).isFalse();
+            election.lead(1);
+            await(scheduler::hasStoppedPolling);
+
+            List<Instant> ends = context.getBean(Poller.class).ends();
+            ScheduledTask task = findTask(context, "poll");
+            Instant due = ends.get(0).plus(Duration.ofDays(1));
+            assertThat(task.nextExecution()).isBetween(due, due.plus(Duration.ofHours(1)));
+            task.cancel();
+            assertThat(scheduler.getScheduledThreadPoolExecutor().getQueue())
+                    .allMatch(call -> ((Future<?>) call).isCancelled());
+            assertThat(ends).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void cancelledMethodGetsNoFirstRun(boolean usesPostProcessor) throws Exception {
+        FakeElection election = FakeElection.withoutLeader();
+        try (var context = TestContext.start(election, Poller.class)) {
+            Scheduler scheduler = context.getBean(Scheduler.class);
+            Poller poller = context.getBean(Poller.class);
+            scheduler
+                    .submit(() -> {
+                        if (usesPostProcessor) {
+                            context.getBean(ScheduledAnnotationBeanPostProcessor.class)
+                                    .postProcessBeforeDestruction(poller, "poller");
+                        } else {
+                            findTask(context, "poll").cancel();
+                        }
+                        election.lead(1);
+                    })
+                    .get();
+            await(scheduler::hasStoppedPolling);
+            assertThat(poller.ends()).isEmpty();
+        }
+    }
+
+    @Test
+    void cancelledJobIsNotCaughtUp(@TempDir Path slots) {
+        try (var context = TestContext.start(FakeElection.leading(), Report.class, "regente.slots", slots.toString())) {
+            findTask(context, "send").cancel(false);
+            await(context.getBean(Scheduler.class)::hasStoppedPolling);
         }
     }
 }

@@ -12,6 +12,7 @@ import dev.regente.election.spring.LeaderOnly;
 import dev.regente.election.spring.internal.config.SettingException;
 import dev.regente.election.spring.internal.groups.JobGroup;
 import dev.regente.election.spring.internal.groups.RunningWork;
+import dev.regente.election.spring.internal.node.StepDowns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,12 +37,6 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
     /** How often the leadership is checked without a notification. A fake election in a test sends none. */
     private static final Duration POLL = Duration.ofMillis(100);
-
-    /**
-     * How long this node stays out of the election after stepping down: long enough for connected nodes to elect
-     * another leader.
-     */
-    private static final Duration STEP_DOWN = Duration.ofSeconds(2);
 
     private final ComponentFinder finder;
     private final ObjectProvider<LeaderElection> elections;
@@ -255,10 +250,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
                 + " If it is elected again, it stays the leader and keeps retrying");
         hasSteppedDown = true;
         group.runningWork().pauseForRestOf(lead);
-        // Followers without a connection to this node notice the step-down only when they read the lease store, which
-        // they do three or four times per lease.
-        Duration unnoticed = election.port() == 0 ? election.config().lease().dividedBy(2) : Duration.ZERO;
-        election.stepDown(Collections.max(List.of(STEP_DOWN, unnoticed)));
+        StepDowns.makeWay(election);
     }
 
     /** Waits for {@link #wakeWatcher}, the end of the lease, or the next poll. */

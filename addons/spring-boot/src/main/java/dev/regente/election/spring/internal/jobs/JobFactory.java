@@ -78,12 +78,17 @@ public final class JobFactory {
             String group = properties.resolveStringValue(method.annotation().group());
             boolean isScheduled = isScheduling
                     && (schedule.hasOtherSchedules() || !schedule.slots().isEmpty());
+            method.setScheduled(isScheduled);
             method.setGroup(groups.getOrCreate(group == null ? "" : group, isScheduled));
             setSilenceLimit(method, method.longRuns()::setLimit);
             schedule.repeatDelays().stream()
                     .min(Duration::compareTo)
-                    .map(FirstRun::new)
-                    .ifPresent(method::setFirstRun);
+                    .map(delay -> new ExtraRuns(
+                            delay,
+                            schedule.slots().isEmpty()
+                                    && schedule.repeatDelays().size() == 1,
+                            System::nanoTime))
+                    .ifPresent(method::setExtraRuns);
             if (method.annotation().exactlyOnce() && schedule.hasOtherSchedules()) {
                 throw ExactlyOnceJobFactory.createNoFixedScheduleException(method.name());
             } else if (schedule.slots().isEmpty()) {

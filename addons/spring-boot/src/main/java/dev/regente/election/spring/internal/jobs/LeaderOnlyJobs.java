@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
@@ -126,8 +128,8 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         }
         if (!methods.isEmpty() && !isSchedulingEnabled()) {
             LOG.warn(
-                    "{} have a schedule but will never run, because scheduling is not enabled: add"
-                            + " @EnableScheduling to the application",
+                    "{} have a schedule but will never run on this instance, because scheduling is not enabled."
+                            + " If they should, add @EnableScheduling to the application",
                     methods.stream().map(LeaderOnlyMethod::name).toList());
         }
     }
@@ -172,10 +174,8 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
                         type.isInstance(job.target()) && job.method().getName().equals(called.getName()));
     }
 
-    private Iterable<ScheduledTask> findSpringTasks() {
-        return scheduling.stream()
-                .flatMap(each -> each.getScheduledTasks().stream())
-                .toList();
+    private Stream<ScheduledTask> findSpringTasks() {
+        return scheduling.stream().flatMap(each -> each.getScheduledTasks().stream());
     }
 
     private void connectToScheduler(LeaderOnlyMethod method) {
@@ -183,15 +183,27 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (registrar == null) {
             return;
         }
-        method.setReporter(new SpringRunReporter(method, registrar, this::findSpringTasks));
-        if (method.job() != null) {
-            method.setCatchUpTask(new CatchUpTask(method, () -> catchUp(method)).schedule(registrar));
-        } else if (method.exclusiveCalls() != null || method.firstRun() != null) {
-            method.setCatchUpTask(new CatchUpTask(method, () -> retrySkippedCall(method)).schedule(registrar));
+        SpringTasks tasks = new SpringTasks(method, this::findSpringTasks);
+        // Find them now, because a cancellation through Spring's post-processor also removes them.
+        tasks.find();
+        method.setReporter(new SpringRunReporter(method, registrar, tasks));
+        if (method.job() != null || method.exclusiveCalls() != null || method.extraRuns() != null) {
+            method.setCatchUpTask(new CatchUpTask(method, () -> poll(method, tasks)).schedule(registrar));
         }
     }
 
-    private void retrySkippedCall(LeaderOnlyMethod method) {
+    private void poll(LeaderOnlyMethod method, SpringTasks tasks) {
+        ExtraRuns extraRuns = method.extraRuns();
+        if (tasks.areCancelled() || (extraRuns != null && extraRuns.isSettled() && method.exclusiveCalls() == null)) {
+            method.cancelCatchUpTask(false);
+        } else if (method.job() != null) {
+            catchUp(method);
+        } else {
+            retrySkippedCall(method, tasks);
+        }
+    }
+
+    private void retrySkippedCall(LeaderOnlyMethod method, SpringTasks tasks) {
         ExclusiveCallRunner exclusive = method.exclusiveCalls();
         if (exclusive != null) {
             exclusive.lookForTableOnce();
@@ -200,10 +212,12 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (election == null || findGroup(method).runningWork().isPaused()) {
             return;
         }
-        if (exclusive != null && exclusive.needsRetry()) {
+        BooleanSupplier needsRetry = () -> exclusive != null && exclusive.needsRetry();
+        if (method.extraRuns() != null) {
+            method.extraRuns()
+                    .runIfDue(election, needsRetry, method::retrySchedulerCall, () -> tasks.restartDelays(scheduler()));
+        } else if (needsRetry.getAsBoolean()) {
             method.retrySchedulerCall();
-        } else if (method.firstRun() != null) {
-            method.firstRun().runIfDue(election, System.nanoTime(), method::retrySchedulerCall);
         }
     }
 
@@ -261,14 +275,14 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
             runForScheduler(method);
             return null;
         }
-        FirstRun firstRun = method != null && method.isCalledByScheduler() ? method.firstRun() : null;
-        if (firstRun == null) {
+        ExtraRuns extraRuns = method != null && method.isCalledByScheduler() ? method.extraRuns() : null;
+        if (extraRuns == null) {
             runOrSkip(method, invocation, work);
-        } else if (firstRun.tryBeginSchedulerCall()) {
+        } else if (extraRuns.tryBeginSchedulerCall()) {
             try {
                 runOrSkip(method, invocation, work);
             } finally {
-                firstRun.endSchedulerCall();
+                extraRuns.endSchedulerCall();
             }
         }
         return null;
@@ -413,6 +427,21 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         mainGroup().awaitBeforeShutdown(stopTimeout);
         groups.endStop(began);
         running = false;
+    }
+
+    /** Warns of the jobs that this instance leads but does not schedule. Called when it is elected. */
+    public void warnOfUnscheduledJobs() {
+        List<String> names = methods.stream()
+                .filter(method -> !method.isScheduled() && findGroup(method) == mainGroup())
+                .map(LeaderOnlyMethod::name)
+                .toList();
+        if (!names.isEmpty()) {
+            LOG.warn(
+                    "{} now run nowhere, because this instance is the leader and their scheduling is switched off"
+                            + " here. If other instances should run them, put them in a group, as in"
+                            + " @LeaderOnly(group = \"jobs\"): only instances that schedule its jobs can lead a group",
+                    names);
+        }
     }
 
     /** Warns of jobs that are still running when leadership has ended. */

@@ -77,8 +77,9 @@ public final class LeaderOnlyMethod {
     private volatile @Nullable JobGroup group;
     private volatile @Nullable ScheduledJob job;
     private volatile @Nullable ExclusiveCallRunner exclusiveCalls;
-    private volatile @Nullable FirstRun firstRun;
+    private volatile @Nullable ExtraRuns extraRuns;
     private volatile @Nullable ScheduledTask pollTask;
+    private volatile boolean isScheduled = true;
 
     public LeaderOnlyMethod(Object proxy, Object target, String beanName, Method method, LeaderOnly annotation) {
         this.proxy = proxy;
@@ -139,6 +140,15 @@ public final class LeaderOnlyMethod {
         name = newName;
     }
 
+    /** Returns false if scheduling is not enabled on this instance, or the method's schedule is switched off. */
+    boolean isScheduled() {
+        return isScheduled;
+    }
+
+    void setScheduled(boolean scheduled) {
+        isScheduled = scheduled;
+    }
+
     /** Returns the method's group, or null until all beans exist. */
     @Nullable
     public JobGroup group() {
@@ -169,12 +179,12 @@ public final class LeaderOnlyMethod {
 
     /** Returns null unless the method has a {@code fixedDelay}. */
     @Nullable
-    FirstRun firstRun() {
-        return firstRun;
+    ExtraRuns extraRuns() {
+        return extraRuns;
     }
 
-    void setFirstRun(FirstRun run) {
-        firstRun = run;
+    void setExtraRuns(ExtraRuns runs) {
+        extraRuns = runs;
     }
 
     LongRunWatch longRuns() {
@@ -297,8 +307,8 @@ public final class LeaderOnlyMethod {
      * result is also reported to Spring, which records only the calls of its own scheduler.
      */
     void runWithoutSlot(MethodInvocation call) throws Throwable {
-        if (firstRun != null) {
-            firstRun.markRun();
+        if (extraRuns != null) {
+            extraRuns.markRun();
         }
         SpringRunReporter spring = reports;
         if (spring == null || CALLED_AGAIN.get() != this) {

@@ -5,10 +5,8 @@ import dev.regente.election.spring.LeaderOnly;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
-import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -32,12 +30,10 @@ final class SpringRunReporter {
     private final ScheduledTaskRegistrar registrar;
     private final @Nullable TaskOutcomePublisher outcome;
 
-    /** Creates the reporter of one method. {@code tasks} supplies all scheduled tasks of the application. */
-    SpringRunReporter(
-            LeaderOnlyMethod method, ScheduledTaskRegistrar registrar, Supplier<Iterable<ScheduledTask>> tasks) {
+    SpringRunReporter(LeaderOnlyMethod method, ScheduledTaskRegistrar registrar, SpringTasks tasks) {
         this.method = method;
         this.registrar = registrar;
-        this.outcome = HAS_OUTCOMES ? new TaskOutcomePublisher(method, tasks) : null;
+        this.outcome = HAS_OUTCOMES ? new TaskOutcomePublisher(tasks) : null;
     }
 
     private static boolean isClassPresent(String type) {

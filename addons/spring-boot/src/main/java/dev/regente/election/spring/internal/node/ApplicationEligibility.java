@@ -6,19 +6,29 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
 
 /**
- * Decides whether this instance is fit to be a leader. The application must be ready for traffic, and all its
- * {@link EligibilityCheck} beans must agree. The decision applies to the application's own election, and to those of
+ * Decides whether this instance is fit to be a leader. The application must be ready for traffic and not closing, and
+ * all its {@link EligibilityCheck} beans must agree. The decision applies to the application's own election, and to those of
  * {@linkplain dev.regente.election.spring.LeaderOnly#group job groups}.
  */
-public final class ApplicationEligibility {
+public final class ApplicationEligibility implements ApplicationListener<ContextClosedEvent>, Ordered {
+    private static final String CLOSING = "the application is closing";
+
+    private final ApplicationContext context;
     private final ApplicationAvailability availability;
     private final ObjectProvider<EligibilityCheck> checks;
     private volatile @Nullable Eligibility last;
     private long answeredNanos;
+    private volatile boolean isClosing;
 
-    public ApplicationEligibility(ApplicationAvailability availability, ObjectProvider<EligibilityCheck> checks) {
+    public ApplicationEligibility(
+            ApplicationContext context, ApplicationAvailability availability, ObjectProvider<EligibilityCheck> checks) {
+        this.context = context;
         this.availability = availability;
         this.checks = checks;
     }
@@ -48,8 +58,25 @@ public final class ApplicationEligibility {
         return Eligibility.eligible().equals(last);
     }
 
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        if (event.getApplicationContext() == context) {
+            isClosing = true;
+            // The next check may be a second away, and an election takes less.
+            context.getBean(ElectionLifecycle.class).withdrawCandidacy(CLOSING);
+        }
+    }
+
+    /** Comes before the application's listeners, which may block. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
     private Eligibility runChecks() throws Exception {
-        if (availability.getReadinessState() != ReadinessState.ACCEPTING_TRAFFIC) {
+        if (isClosing) {
+            return Eligibility.notEligible(CLOSING);
+        } else if (availability.getReadinessState() != ReadinessState.ACCEPTING_TRAFFIC) {
             return Eligibility.notEligible("the application is not ready");
         }
         for (EligibilityCheck check : checks.orderedStream().toList()) {

@@ -1,8 +1,10 @@
 package dev.regente.election.spring.internal.node;
 
 import dev.regente.election.Election;
+import dev.regente.election.ElectionRequest;
 import dev.regente.election.ElectionStartException;
 import dev.regente.election.LeaderElection;
+import dev.regente.election.Safety;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -36,6 +38,17 @@ public final class ElectionLifecycle implements SmartLifecycle {
             running = true;
         } catch (ElectionStartException e) {
             throw new IllegalStateException("the election could not start: " + e.getMessage(), e);
+        }
+    }
+
+    /** Keeps this node from being elected from now on. A leadership that it holds goes on. */
+    void withdrawCandidacy(String reason) {
+        // config() returns null if the election is a mock.
+        if (running
+                && election instanceof Election real
+                && real.config() != null
+                && real.config().safety() != Safety.CLASSIC) {
+            real.control().request(new ElectionRequest.Eligible(false, reason));
         }
     }
 

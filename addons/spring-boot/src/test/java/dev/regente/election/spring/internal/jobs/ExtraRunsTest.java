@@ -8,17 +8,20 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each step takes an hour. "call" and "return" are those of the scheduler. */
-class FirstRunTest {
-    private final FirstRun first = new FirstRun(Duration.ofHours(3));
+/** Each step takes an hour. "call" and "return" are those of the scheduler, and "dropped" is a call that is too early. */
+class ExtraRunsTest {
+    private long now;
+    private ExtraRuns first = new ExtraRuns(Duration.ofHours(3), true, () -> now);
     private final FakeElection election = FakeElection.withoutLeader();
     private int runs;
+    private int restarts;
+    private boolean needsRetry;
 
     @ParameterizedTest
     @CsvSource({
         "call return lead wait wait, 1",
         "call return wait wait wait wait lead, 1",
-        "call return lead follow call return lead, 1",
+        "call return lead follow dropped lead, 1",
         "call return follow wait lead, 1",
         "call return follow wait wait lead, 0",
         "call return follow wait wait call return lead, 0",
@@ -26,13 +29,19 @@ class FirstRunTest {
         "lead wait wait, 0",
         "lead call wait, 0",
         "lead call run return wait, 0",
-        "call return wait, 0"
+        "call return wait, 0",
+        "call return lead dropped dropped dropped call run return call return, 1",
+        "lead call run return call locked return dropped dropped dropped call return, 1",
+        "call return lead wait wait wait call locked return dropped, 2",
+        "mixed call return lead call return, 1"
     })
     void skippedMethodRunsOnceOnTheLeader(String steps, int expectedRuns) {
-        long now = 0;
         for (String step : steps.split(" ", -1)) {
             switch (step) {
                 case "call" -> assertThat(first.tryBeginSchedulerCall()).isTrue();
+                case "dropped" -> assertThat(first.tryBeginSchedulerCall()).isFalse();
+                case "locked" -> needsRetry = true;
+                case "mixed" -> first = new ExtraRuns(Duration.ofHours(3), false, () -> now);
                 case "return" -> first.endSchedulerCall();
                 case "run" -> first.markRun();
                 case "lead" -> election.lead(election.leadership().term() + 1);
@@ -40,13 +49,14 @@ class FirstRunTest {
                 default -> assertThat(step).isEqualTo("wait");
             }
             now += Duration.ofHours(1).toNanos();
-            first.runIfDue(election, now, this::run);
+            first.runIfDue(election, () -> needsRetry, this::run, () -> restarts++);
         }
-        assertThat(runs).isEqualTo(expectedRuns);
+        assertThat(runs).isEqualTo(expectedRuns).isEqualTo(restarts);
     }
 
     private void run() {
         runs++;
+        needsRetry = false;
         first.markRun();
         var scheduler = CompletableFuture.supplyAsync(first::tryBeginSchedulerCall, call -> new Thread(call).start());
         assertThat(scheduler.join()).as("the scheduler's call overlaps").isFalse();

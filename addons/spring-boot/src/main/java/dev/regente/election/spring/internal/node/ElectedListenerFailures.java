@@ -1,0 +1,95 @@
+package dev.regente.election.spring.internal.node;
+
+import dev.regente.election.Lead;
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.LeadershipEvent;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
+
+/**
+ * Decides what follows when a listener of {@link LeadershipEvent.Elected} throws. The first time, the instance steps down
+ * at once. After that it leads for a growing time first, because the listener may fail on every instance: no other work
+ * would run then, and each stop of a listener container would return its prefetched messages.
+ *
+ * <p>Used on the callback thread, but any thread may call {@link #describeFailure}.
+ */
+public final class ElectedListenerFailures {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
+    private static final Duration FIRST_DELAY = Duration.ofMinutes(1);
+    private static final Duration LONGEST_DELAY = Duration.ofDays(1);
+    private static final int MAX_TEXT = 300;
+
+    private final Runnable stepDown;
+    private final Runnable countFailure;
+    private final Function<Duration, CompletableFuture<?>> timers;
+    private Duration delay = FIRST_DELAY;
+    private @Nullable CompletableFuture<?> timer;
+    private volatile @Nullable String failure;
+
+    /** @param countFailure reports a failure that the election does not see to its metrics */
+    public ElectedListenerFailures(Runnable stepDown, Runnable countFailure) {
+        this(stepDown, countFailure, time -> new CompletableFuture<>()
+                .completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    ElectedListenerFailures(Runnable stepDown, Runnable countFailure, Function<Duration, CompletableFuture<?>> timers) {
+        this.stepDown = stepDown;
+        this.countFailure = countFailure;
+        this.timers = timers;
+    }
+
+    /** Calls the listeners. Rethrows their first failure since a success, so that the election steps down. */
+    public void callListeners(Lead lead, Runnable listeners) {
+        try {
+            listeners.run();
+            failure = null;
+            delay = FIRST_DELAY;
+        } catch (Throwable e) {
+            boolean isFirst = failure == null;
+            failure = NestedExceptionUtils.getMostSpecificCause(e).toString();
+            if (isFirst) {
+                throw e;
+            }
+            stepDownLater(lead, e);
+        }
+    }
+
+    private void stepDownLater(Lead lead, Throwable thrown) {
+        LOG.error(
+                "a listener of LeadershipEvent.Elected has failed again. This instance runs its other work, and steps"
+                        + " down in {} min to let another instance try",
+                delay.toMinutes(),
+                thrown);
+        timer = timers.apply(delay);
+        var unused = timer.thenRun(() -> {
+            if (lead.isValid()) {
+                LOG.warn("this instance steps down, because its listener of LeadershipEvent.Elected has failed");
+                stepDown.run();
+            }
+        });
+        delay = Collections.min(List.of(delay.multipliedBy(2), LONGEST_DELAY));
+        countFailure.run();
+    }
+
+    /** Releases the timer, which would keep a closed application context in memory. */
+    public void onRevoked() {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+    }
+
+    /** Returns the exception of the listeners in one line, unless they succeeded at this instance's last election. */
+    public Optional<String> describeFailure() {
+        return Optional.ofNullable(failure)
+                .flatMap(text -> text.lines().findFirst())
+                .map(line -> line.substring(0, Math.min(line.length(), MAX_TEXT)));
+    }
+}
