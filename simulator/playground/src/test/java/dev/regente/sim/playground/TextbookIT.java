@@ -139,7 +139,8 @@ class TextbookIT extends PlaygroundFixture {
     }
 
     private double measure(String selector, String side) {
-        return ((Number) browser.evaluate("document.querySelector(\"" + selector + "\").getBoundingClientRect()." + side))
+        return ((Number) browser.evaluate(
+                        "document.querySelector(\"" + selector + "\").getBoundingClientRect()." + side))
                 .doubleValue();
     }
 
