@@ -34,7 +34,7 @@ public final class ElectedListenerFailures {
     private @Nullable CompletableFuture<?> timer;
     private volatile @Nullable String failure;
 
-    /** @param countFailure reports a failure that the election does not see to its metrics */
+    /** Creates the rule. {@code countFailure} counts in the metrics a failure that the election does not see. */
     public ElectedListenerFailures(Runnable stepDown, Runnable countFailure) {
         this(stepDown, countFailure, time -> new CompletableFuture<>()
                 .completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS));
