@@ -1,6 +1,5 @@
 package dev.regente.election;
 
-import dev.regente.election.WorkPause.Ending;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.ExitingThreads;
 import dev.regente.election.loop.Log;
@@ -27,6 +26,19 @@ final class LeaderTaskRunner {
     private static final Duration EXIT_GRACE = Duration.ofSeconds(5);
 
     private static final int MAX_EXPLAINED_FRAMES = 40;
+
+    /** How the node gives up its leadership. Except when it leaves, the loss of the leadership ends the wait. */
+    enum Ending {
+        TRANSFER("the leadership is not transferred"),
+        STEP_DOWN("the node steps down now"),
+        LEAVE("the node leaves the election now");
+
+        final String outcomeAtLimit;
+
+        Ending(String outcomeAtLimit) {
+            this.outcomeAtLimit = outcomeAtLimit;
+        }
+    }
 
     private final String name;
     private final Callbacks callbacks;

@@ -1,5 +1,6 @@
 package dev.regente.election;
 
+import dev.regente.election.LeaderTaskRunner.Ending;
 import dev.regente.election.loop.Log;
 import java.util.List;
 import java.util.Optional;
@@ -13,19 +14,6 @@ final class WorkPause {
     static final String TASK_RUNS = "the-task-has-not-returned";
 
     private static final Log LOG = Log.of("dev.regente.election.Election");
-
-    /** How the node gives up its leadership. Except when it leaves, the loss of the leadership ends the wait. */
-    enum Ending {
-        TRANSFER("the leadership is not transferred"),
-        STEP_DOWN("the node steps down now"),
-        LEAVE("the node leaves the election now");
-
-        final String outcomeAtLimit;
-
-        Ending(String outcomeAtLimit) {
-            this.outcomeAtLimit = outcomeAtLimit;
-        }
-    }
 
     private final ElectionState state;
     private final List<PausableWork> others;
