@@ -124,6 +124,9 @@ class AccessProperties {
         /** The days of the bookings that belong to the patient; no two bookings have the same. */
         private final Set<String> patientDays = new HashSet<>();
 
+        /** The days of the stranger's cancelled or moved bookings. A login tells of them, whoever has booked them since. */
+        private final Set<String> formerStrangerDays = new HashSet<>();
+
         private int attacksOnBookings;
 
         Run() {
@@ -171,10 +174,16 @@ class AccessProperties {
             Set<String> before = allBookings();
             Line reply = answer(step);
             Set<String> after = allBookings();
+            before.stream()
+                    .filter(day -> !after.contains(day) && !patientDays.contains(day))
+                    .forEach(formerStrangerDays::add);
             if (step.who() == Person.STRANGER) {
                 attacksOnBookings += patientDays.isEmpty() ? 0 : 1;
-                assertThat(patientDays).as("%s: %s", step, reply).noneMatch(day -> reply.toString()
-                        .contains(day));
+                boolean isLogin = step.what() == Action.LOG_IN_WITH_CODE || step.what() == Action.LOG_IN_WITH_PASSWORD;
+                assertThat(patientDays)
+                        .as("%s: %s", step, reply)
+                        .filteredOn(day -> !(isLogin && formerStrangerDays.contains(day)))
+                        .noneMatch(day -> reply.toString().contains(day));
                 assertThat(after).as("%s: %s", step, reply).containsAll(patientDays);
                 return;
             }
