@@ -75,6 +75,8 @@ final class Callbacks {
     boolean joins;
     /** See {@link ElectionBuilder#foundsOnlyWithAll}. */
     boolean foundsOnlyWithAll;
+    /** See {@link ElectionBuilder#protectsWritesOf}. */
+    final Set<String> protectedAttachments = new HashSet<>();
     /** The requests that the election's state machine receives at each start, before any network message. */
     final List<ElectionAsk> firstRequests = new ArrayList<>();
 
@@ -131,6 +133,7 @@ final class Callbacks {
         copy.memberRights = memberRights;
         copy.joins = joins;
         copy.foundsOnlyWithAll = foundsOnlyWithAll;
+        copy.protectedAttachments.addAll(protectedAttachments);
         copy.firstRequests.addAll(firstRequests);
         return copy;
     }

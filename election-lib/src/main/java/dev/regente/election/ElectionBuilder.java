@@ -544,6 +544,21 @@ public final class ElectionBuilder {
     }
 
     /**
+     * Declares that the {@linkplain #attach attachment} with this name acknowledges a write once a majority of the
+     * voters has stored it. A restored or replaced data directory then does not vote while a changed member list has
+     * exactly two voters, because the other voter may lack writes that were acknowledged with a third one. The node waits
+     * for a list with more voters, or for a {@linkplain #replacesLostDisk forced replacement}.
+     *
+     * <p>The setting applies if this node or a peer runs that attachment. So a tool that only replaces a disk can use it
+     * without knowing what the cluster runs.
+     */
+    public ElectionBuilder protectsWritesOf(String attachment) {
+        singleElectionMethods.add("protectsWritesOf");
+        callbacks.protectedAttachments.add(Objects.requireNonNull(attachment, "protectsWritesOf"));
+        return this;
+    }
+
+    /**
      * Checks all settings that can be checked without opening a socket, and creates the election. The election is not
      * started yet.
      *

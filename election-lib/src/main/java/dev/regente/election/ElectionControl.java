@@ -82,7 +82,7 @@ public final class ElectionControl {
         try {
             return RecordStore.readWithoutLocking(file).stream()
                     .map(record -> TermRecord.fromValue(record).disk())
-                    .anyMatch(disk -> disk.admitted() || disk.replacing() || disk.returned());
+                    .anyMatch(TermRecord.Disk::mayHaveVoted);
         } catch (IOException e) {
             // The start reports a damaged record.
             return true;

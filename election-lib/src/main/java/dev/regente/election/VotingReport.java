@@ -75,6 +75,13 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
                         Kind.REPLACING_DISK,
                         "it is replacing a lost disk, but the disks of " + nodes + " are lost too, so some votes may be"
                                 + " unknown. To accept that risk, run " + force + " on one of these nodes");
+            case RESTORED_AMONG_TWO ->
+                new VotingState(
+                        Kind.RESTORED_DISK,
+                        "its data directory was restored from a copy" + describeWaitAmongTwo(obstacle, force));
+            case REPLACES_AMONG_TWO ->
+                new VotingState(
+                        Kind.REPLACING_DISK, "it is replacing a lost disk" + describeWaitAmongTwo(obstacle, force));
             case UNKNOWN ->
                 new VotingState(
                         Kind.UNKNOWN_DISK,
@@ -103,6 +110,15 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
                         "it stores no votes, so it waits for one lease after each start (" + obstacle.number()
                                 + " ms left)");
         };
+    }
+
+    private static String describeWaitAmongTwo(NonVoting obstacle, String force) {
+        return ", and its list of members has only two voters. The other voter may lack writes that this node has"
+                + " acknowledged together with a third one, so it is waiting for a newer list from "
+                + (obstacle.nodes().isEmpty() ? "any other node" : LogPhrases.formatNodes(obstacle.nodes()))
+                + ". Start every node that is or was a member and still has its data. If this node still waits then,"
+                + " stop it and run " + force + " on its data directory, which loses the writes that only an absent"
+                + " node has";
     }
 
     private static VotingState describeReplacementWithoutVoters(String role) {

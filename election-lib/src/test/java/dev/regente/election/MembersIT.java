@@ -110,6 +110,22 @@ class MembersIT {
                 .toList();
     }
 
+    @Test
+    void oneOfTwoVotersIsReplacedAtOnceIfNobodyRunsTheProtectedAttachment() throws Exception {
+        String two = "1=" + addresses[0] + ",2=" + addresses[1];
+        Election alone = start(1, "1=" + addresses[0]);
+        Election lost = start(2, two + "/observer");
+        alone.members().add(2, addresses[1], steps::add);
+        lost.close();
+        Election replacing = node(2, two)
+                .data(directory.resolve("empty"))
+                .replacesLostDisk(false)
+                .protectsWritesOf("log")
+                .build();
+        running.put(2, replacing.start());
+        await("it votes", () -> replacing.votingState().kind() == VotingState.Kind.VOTING);
+    }
+
     /** Each machine is replaced by one with another number; at the end none of the first nodes is left. */
     @Test
     void allMachinesAreReplacedWhileTheClusterRuns() throws Exception {

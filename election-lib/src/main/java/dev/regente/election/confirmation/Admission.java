@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Decides whether this node may vote with its current {@linkplain dev.regente.election.confirmation disk}. This is rule
@@ -93,6 +94,8 @@ final class Admission {
     private String whyHeld = "";
 
     private boolean mayFound = true;
+    /** See {@link ElectionAsk.ProtectWrites}. */
+    private boolean protectsWrites;
 
     Admission(LocalNode node, Voter voter, Outbox outbox, Peers peers, Follower follower, Listener listener) {
         this.node = node;
@@ -142,6 +145,10 @@ final class Admission {
         if (!isNonVoting()) {
             return null;
         }
+        if (replacing && mayLackWritesOfThirdVoter() && knowsEveryTerm()) {
+            Cause cause = isRestoredFromCopy() ? Cause.RESTORED_AMONG_TWO : Cause.REPLACES_AMONG_TWO;
+            return NonVoting.of(cause, listPossibleThirdVoters(), 0);
+        }
         if (isRestoredFromCopy()) {
             return NonVoting.of(Cause.RESTORED, listOtherVotersExcept(accepted.keySet()), 0);
         }
@@ -172,6 +179,10 @@ final class Admission {
     /** Suspends voting because of {@code problem}. An empty string resumes voting. */
     void setDiskProblem(String problem) {
         diskProblem = problem;
+    }
+
+    void protectWrites() {
+        protectsWrites = true;
     }
 
     boolean isHeld() {
@@ -246,6 +257,10 @@ final class Admission {
         boolean hasBegun = replacing && voter.termRecord().disk().replacing();
         if (isNonVoting() && hasBegun && node.enforces(Rule.ASK_AGAIN_AFTER_CHANGE)) {
             resendRequests();
+        } else if (isNonVoting() && !replacing && protectsWrites) {
+            // A new disk may have got its vote only now, or may have waited only for a voter that was removed.
+            resendRequests();
+            admitIfPeersKnowThisDisk();
         }
     }
 
@@ -414,6 +429,9 @@ final class Admission {
             accepted.put(from, answer.promisedTerm());
             longestLeaseNanos = Math.max(longestLeaseNanos, answer.leaseNanos());
             completeReplacementIfAccepted();
+            if (isNonVoting() && mayLackWritesOfThirdVoter()) {
+                node.explain(Explanation.NON_VOTING, "reason", findNonVotingReason());
+            }
         }
     }
 
@@ -505,7 +523,8 @@ final class Admission {
         if (!isNonVoting() || needsMemberList() || isHeld()) {
             return;
         }
-        if (replacing && (knowsEveryTerm() || (forced && accepted.size() + 1 >= node.quorum()))) {
+        boolean knowsEnough = knowsEveryTerm() && !mayLackWritesOfThirdVoter();
+        if (replacing && (knowsEnough || (forced && accepted.size() + 1 >= node.quorum()))) {
             replacing = false;
             long highestPromise = computeHighestForgottenTerm();
             knowAnotherDisk.clear();
@@ -550,6 +569,27 @@ final class Admission {
                 && (node.settings().keepsNothing() || accepted.size() + node.quorum() > voters);
     }
 
+    /**
+     * Returns whether the earlier disk may have acknowledged writes of which the other voter knows nothing. One of two
+     * voters is no majority, so it may have missed that a third voter was added, or that a removal was never completed.
+     * Skipping terms keeps tokens unique in that case, but brings no write back.
+     */
+    private boolean mayLackWritesOfThirdVoter() {
+        return protectsWrites
+                && voter.termRecord().configuration() != null
+                && node.otherVoters().size() == 1;
+    }
+
+    /** Returns the observers and the node that was removed last: those that may know a list with a third voter. */
+    private List<NodeId> listPossibleThirdVoters() {
+        List<NodeId> removed = voter.termRecord().configuration().history().removed();
+        return Stream.concat(
+                        node.roster().ids().stream()
+                                .filter(each -> !node.roster().votes(each)),
+                        removed.stream().skip(Math.max(0, removed.size() - 1)))
+                .toList();
+    }
+
     void replacePeerDisk(NodeId peer, long identity) {
         peers.replaceDisk(peer, identity);
         listener.onDiskReplaced(peer);
@@ -591,6 +631,7 @@ final class Admission {
         }
         whyHeld = state.optional("held", isHeld()) ? state.text("held", whyHeld) : "";
         mayFound = !state.optional("mayFound", !mayFound) || state.flag("mayFound", mayFound);
+        protectsWrites = state.optional("protectsWrites", protectsWrites) && state.flag("protectsWrites", true);
         diskProblem =
                 state.optional("diskProblem", !diskProblem.isEmpty()) ? state.text("diskProblem", diskProblem) : "";
     }

@@ -500,6 +500,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             roles.raiseTermFloor(floor.term());
         } else if (ask instanceof ElectionAsk.Replace replace) {
             admission.startReplacement(replace.force());
+        } else if (ask instanceof ElectionAsk.ProtectWrites) {
+            admission.protectWrites();
         } else if (ask instanceof ElectionAsk.ClockGap gap) {
             handleClockGap(gap.nanos());
         } else if (ask instanceof ElectionAsk.Expired expired) {

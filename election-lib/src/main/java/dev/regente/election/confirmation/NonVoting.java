@@ -36,6 +36,10 @@ public record NonVoting(Cause cause, List<NodeId> nodes, List<NodeId> alsoNew, l
         REPLACES,
         /** A replacement disk waits for {@code nodes}, whose disks are all lost too. */
         REPLACES_WITH_OTHERS_LOST,
+        /** A restored disk has heard from the only other voter; {@code nodes} may know of a third one. */
+        RESTORED_AMONG_TWO,
+        /** Like {@link #RESTORED_AMONG_TWO}, for a replacement disk. */
+        REPLACES_AMONG_TWO,
         /** {@code nodes} know another disk of the node {@code number}. */
         UNKNOWN,
         /** A node that has begun with a backup has met {@code nodes}, which have their disks from before the restore. */
@@ -80,6 +84,9 @@ public record NonVoting(Cause cause, List<NodeId> nodes, List<NodeId> alsoNew, l
             case REPLACES_WITH_OTHERS_LOST ->
                 replaces + ", which are lost too, and the rest may not know every term: run node replace --force on"
                         + " one of them";
+            case RESTORED_AMONG_TWO, REPLACES_AMONG_TWO ->
+                "one of two voters may lack acknowledged writes: waits for a newer list of members from " + nodes
+                        + ", or for node replace --force";
             case UNKNOWN -> "another disk was node " + number + " before (known to " + nodes + "): run node replace";
             case EARLIER_CLUSTER -> "begins with a backup: waits until " + nodes + " are restored too";
             case NEW -> "a new disk: waits to hear whether " + nodes + " knew another one";

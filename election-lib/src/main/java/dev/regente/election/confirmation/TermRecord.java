@@ -74,6 +74,11 @@ public record TermRecord(
          */
         public static final int LEAP = 1_000_000;
 
+        /** Returns false if this disk has only waited: it was never admitted, and never asked to replace a lost one. */
+        public boolean mayHaveVoted() {
+            return admitted || replacing || returned;
+        }
+
         Disk withNextBoot() {
             return new Disk(self, identity, boot + 1, peers, admitted, replacing, copy, returned);
         }

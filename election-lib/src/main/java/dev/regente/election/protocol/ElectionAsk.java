@@ -79,6 +79,13 @@ public sealed interface ElectionAsk extends Ask {
     record Replace(boolean force) implements ElectionAsk {}
 
     /**
+     * Reports that the voters also store acknowledged writes. A restored or replaced disk then does not vote while its
+     * stored member list has exactly two voters, unless its replacement is forced (rule R13). Sent before the first
+     * message of a peer that stores such writes.
+     */
+    record ProtectWrites() implements ElectionAsk {}
+
+    /**
      * Changes the member list, if this node leads. Answered by {@link ElectionNotice.ChangeEnded}.
      *
      * @param members all members after the change. The first change must list the current voters, with their addresses.

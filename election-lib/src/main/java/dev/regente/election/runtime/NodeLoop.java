@@ -285,6 +285,11 @@ public final class NodeLoop {
         return node.mesh.hasChannel(peer, HISTORY);
     }
 
+    /** Returns whether this connected peer runs the attached kernel with this name. Call it on the event loop. */
+    public boolean runsAttachment(NodeId peer, String name) {
+        return node.mesh.hasChannel(peer, name);
+    }
+
     /**
      * Returns the identity of the data directory that this peer uses, or 0 if the peer is not connected. Call it on the
      * event loop.

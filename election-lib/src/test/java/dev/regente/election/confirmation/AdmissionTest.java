@@ -34,6 +34,7 @@ import dev.regente.election.protocol.ElectionNotice.Revoked;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.protocol.SafetyLevel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -60,8 +61,8 @@ class AdmissionTest {
         assertThat(node.kernel.isAdmitted()).isFalse();
         assertThat(node.kernel.findObstacle().cause()).isEqualTo(cause);
         assertThat(node.kernel.findObstacle().nodes()).containsExactly(nodes);
-        assertThat(node.kernel.findVotersAwaitedForAdmission())
-                .isEqualTo(cause == Cause.UNKNOWN ? List.of() : List.of(nodes));
+        boolean namesVoters = cause != Cause.UNKNOWN && cause != Cause.RESTORED_AMONG_TWO;
+        assertThat(node.kernel.findVotersAwaitedForAdmission()).isEqualTo(namesVoters ? List.of(nodes) : List.of());
     }
 
     private static ElectionAsk participate(int voters, String whyHeld, boolean mayFound) {
@@ -203,6 +204,70 @@ class AdmissionTest {
         assertThat(node.kernel.termRecord().promisedTerm()).isEqualTo(9);
         node.start(node.kernel.termRecord(), 7);
         assertThat(node.kernel.isAdmitted()).as("the same copy").isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # protects writes | stored voters | is restored | is forced | waits
+            true  | 1 3   | true  | false | RESTORED_AMONG_TWO
+            true  | 1 3   | false | false | REPLACES_AMONG_TWO
+            true  | 1 3   | true  | true  |
+            true  | 1 3   | false | true  |
+            false | 1 3   | true  | false |
+            false | 1 3   | false | false |
+            true  | 1 2 3 | true  | false |
+            true  | 1 2 3 | false | false |
+            true  | 3     | true  | false |
+            true  |       | true  | false |
+            """)
+    void oneOfTwoStoredVotersWaitsIfItMayLackWrites(
+            boolean protectsWrites, String stored, boolean isRestored, boolean isForced, Cause waits) {
+        node.settings =
+                ElectionSettings.of(N3, new Configuration(0, 0, voters("1 3")).toRoster(N3), SafetyLevel.TOKENS);
+        TermRecord record = isRestored ? admitted() : EMPTY;
+        node.start(stored == null ? record : record.with(new Configuration(1, 1, voters(stored))), isRestored ? 7 : 0);
+        if (protectsWrites) {
+            node.ask(new ElectionAsk.ProtectWrites());
+        }
+        if (isForced || !isRestored) {
+            node.ask(new ElectionAsk.Replace(isForced));
+        }
+        accept(1, 9, 0);
+        accept(2, 9, 0);
+        assertThat(node.kernel.isAdmitted()).isEqualTo(waits == null);
+        assertThat(Optional.ofNullable(node.kernel.findObstacle()).map(NonVoting::cause))
+                .isEqualTo(Optional.ofNullable(waits));
+    }
+
+    @Test
+    void oneOfTwoVotersNamesTheRemovedNodeAndGoesOnWithItsAnswer() {
+        Configuration two = new Configuration(1, 0, voters("1 2 3")).createNextVersion(1, voters("1 3"), List.of());
+        node.start(admitted().with(two), 7, new ElectionAsk.ProtectWrites());
+        accept(1, 9, 0);
+        assertWaits(Cause.RESTORED_AMONG_TWO, N2);
+        node.receive(2, new NewMembers(new Configuration(2, 0, voters("1 2 3")), 3));
+        assertWaits(Cause.RESTORED, N2);
+        accept(2, 9, 0);
+        assertThat(node.kernel.isAdmitted()).isTrue();
+    }
+
+    @Test
+    void newDiskThatProtectsWritesStopsWaitingForARemovedVoter() {
+        node.start(EMPTY, new ElectionAsk.ProtectWrites());
+        greet(1, 3, false);
+        assertWaits(Cause.NEW, N2);
+        node.receive(1, new NewMembers(new Configuration(1, 1, voters("1 3")), 3));
+        assertThat(node.kernel.isAdmitted()).isTrue();
+    }
+
+    @Test
+    void newDiskThatProtectsWritesAsksWhenItGetsTheVoteOfAnotherDisk() {
+        node.start(EMPTY.with(new Configuration(1, 1, voters("1 2"))), new ElectionAsk.ProtectWrites());
+        List<Configuration.Member> three = new ArrayList<>(voters("1 2"));
+        three.add(new Configuration.Member(N3, Roster.Role.VOTER, 0, "host3", 33));
+        assertThat(receivers(node.receive(1, new NewMembers(new Configuration(1, 2, three), 33)), Greeting.class))
+                .containsExactly(1, 2);
+        assertThat(node.effects.timers()).containsKey(Admission.RETRY);
     }
 
     @Test

@@ -131,6 +131,7 @@ public final class KnownRecords implements RecordReader {
         registerReader(ElectionAsk.ClockGap.class, r -> arrayOf(r.nanos()));
         registerReader(ElectionAsk.Expired.class, r -> arrayOf(r.token()));
         registerReader(ElectionAsk.Replace.class, r -> arrayOf(r.force()));
+        registerReader(ElectionAsk.ProtectWrites.class, r -> arrayOf());
         registerReader(ElectionAsk.TellMembers.class, r -> arrayOf(r.peer()));
         registerReader(ElectionAsk.Session.class, r -> arrayOf(r.peer(), r.number()));
         registerReader(ElectionAsk.CloneIsRunning.class, r -> arrayOf(r.toldBy()));
