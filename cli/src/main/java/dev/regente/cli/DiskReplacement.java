@@ -105,8 +105,8 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
                 pause.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
             }
             return reportFailure(
-                    "not all other voters answered within " + TIMEOUT_MILLIS / 1_000
-                            + " s. Start the missing voters, or see --force in --help. State of this node: "
+                    "the disk was not replaced within " + TIMEOUT_MILLIS / 1_000
+                            + " s. Start the missing nodes, or see --force in --help. State of this node: "
                             + lastReason,
                     ExitCode.SOFTWARE);
         } catch (InterruptedException e) {

@@ -11,6 +11,7 @@ import dev.regente.election.members.StoppedNode;
 import dev.regente.election.picocli.DurationConverter;
 import dev.regente.election.picocli.PreemptionConverter;
 import dev.regente.election.storage.StorageException;
+import dev.regente.sales.log.ReplicaWiring;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
@@ -73,7 +74,8 @@ public final class NodeCommand implements Callable<Integer> {
             names = "--force",
             description = "With replace: proceed when a majority of the voters has answered, instead of all of"
                     + " them. This is unsafe: if only the missing voters know the last term in which this node"
-                    + " voted, two leaders may get the same fencing token.")
+                    + " voted, two leaders may get the same fencing token. It also ends the wait of a restored or"
+                    + " replaced sales server that is one of two voters; acknowledged sales can then be lost.")
     boolean force;
 
     @Mixin
@@ -143,7 +145,7 @@ public final class NodeCommand implements Callable<Integer> {
                 }
             });
             if (action != null) {
-                builder.replacesLostDisk(force);
+                builder.replacesLostDisk(force).protectsWritesOf(ReplicaWiring.NAME);
             }
             observation.configure(node.id, builder);
             election = builder.build();
@@ -155,6 +157,10 @@ public final class NodeCommand implements Callable<Integer> {
                     e.getMessage(), ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE);
         }
         if (action != null) {
+            if (force) {
+                System.err.println("warning: with --force, two leaders may get the same fencing token, and acknowledged"
+                        + " sales can be lost if only an absent node has them");
+            }
             int status =
                     new DiskReplacement(election, hasExistingVotes::get, System.out, System.err).awaitReplacement();
             status = status == ExitCode.OK ? markUnusedReplacement() : status;

@@ -12,6 +12,7 @@ import dev.regente.sales.replica.ReplicaLog;
 import dev.regente.sales.replica.ReplicaMessage;
 import dev.regente.sales.replica.ReplicaNotice;
 import dev.regente.sales.replica.ReplicaRequest;
+import dev.regente.sales.replica.VotingStatus;
 import java.time.Duration;
 import java.util.List;
 
@@ -21,14 +22,27 @@ import java.util.List;
  * Both the server and the simulator use this class.
  */
 public final class ReplicaWiring {
+    /** The name of the replica's attachment, by which peers see that a node has a replicated log. */
+    public static final String NAME = "replica";
+
     private ReplicaWiring() {}
+
+    /**
+     * Returns the status with which a replica begins if its journal is empty.
+     *
+     * @param knownDisk whether the election has used this data directory before. An empty journal then does not prove
+     *     that the node never had entries: the directory may have replaced a lost one
+     */
+    public static VotingStatus chooseInitialStatus(boolean knownDisk) {
+        return knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS;
+    }
 
     /**
      * Creates the attachment that runs a replica on the election's event loop and connections. The election must be
      * built with {@code asksBeforeHandOff}, so that the replica can prepare each leadership transfer.
      */
     public static Attachment<ReplicaMessage> createAttachment(ReplicaKernel replica) {
-        return Attachment.of("replica", replica, new ReplicaCodec())
+        return Attachment.of(NAME, replica, new ReplicaCodec())
                 .keepsAll(ReplicaLog.STORE, ReplicaKernel::replacesEarlierRecords)
                 .fromElection(ReplicaWiring::toReplicaRequests)
                 .toElection(ReplicaWiring::toElectionRequests)

@@ -6,6 +6,7 @@ import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionConfig;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.Eligibility;
+import dev.regente.election.VotingState;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
@@ -17,11 +18,9 @@ import dev.regente.sales.domain.Decision;
 import dev.regente.sales.replica.Position;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
-import dev.regente.sales.replica.ReplicaLog;
 import dev.regente.sales.replica.ReplicaMessage;
 import dev.regente.sales.replica.ReplicaNotice;
 import dev.regente.sales.replica.ReplicaRequest;
-import dev.regente.sales.replica.VotingStatus;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,7 +76,6 @@ public class ReplicatedLog extends AbstractSalesLog {
 
     private final SalesDatabase database;
 
-    private final boolean knownDisk;
     private final Consumer<String> onFailure;
     private final Attachment<ReplicaMessage> replica;
     private final PendingRequests<Decision> requests;
@@ -98,8 +96,8 @@ public class ReplicatedLog extends AbstractSalesLog {
 
     private final CompactionTrigger compaction;
 
-    /** The replica's entries; used on the event loop only. */
-    private final ReplicaLog entries;
+    /** Used on the event loop only. */
+    private final ReplicaKernel kernel;
 
     /** Whether the log may be longer than {@link #compaction} knows: at the start, and after a peer's catch-up. */
     private volatile boolean needsMeasuring = true;
@@ -135,19 +133,18 @@ public class ReplicatedLog extends AbstractSalesLog {
         this.database = database;
         this.compaction = new CompactionTrigger(settings.compactAfterEntries(), settings.compactAfterBytes());
         this.directory = directory;
-        this.knownDisk = knownDisk;
         this.onFailure = onFailure;
         this.lastIndex = database.appliedIndex();
         this.indexAtStart = lastIndex;
-        ReplicaKernel kernel = new ReplicaKernel(
+        this.kernel = new ReplicaKernel(
                         config.roster(),
                         self,
                         settings.replica(),
                         database.appliedIndex(),
                         database.installedSnapshotPosition(),
-                        knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS)
-                .checkingBackup();
-        this.entries = kernel.log();
+                        ReplicaWiring.chooseInitialStatus(knownDisk))
+                .checkingBackup()
+                .besideElection();
         this.replica = ReplicaWiring.createAttachment(kernel)
                 .tap(this::tryProcessOnEventLoop)
                 .listener(this::onReplicaNotice);
@@ -172,7 +169,8 @@ public class ReplicatedLog extends AbstractSalesLog {
         return super.attachTo(
                 builder.asksBeforeHandOff()
                         .eligibleWhen(this::checkEligibility, ELIGIBILITY_INTERVAL, ELIGIBILITY_TIMEOUT)
-                        .attach(replica),
+                        .attach(replica)
+                        .protectsWritesOf(ReplicaWiring.NAME),
                 ownHttp);
     }
 
@@ -190,9 +188,7 @@ public class ReplicatedLog extends AbstractSalesLog {
                 CHECK_MILLIS,
                 CHECK_MILLIS,
                 TimeUnit.MILLISECONDS);
-        if (!knownDisk) {
-            scheduler.execute(DaemonThreads.withFailureReporting(this::pollForAdmission));
-        }
+        scheduler.execute(DaemonThreads.withFailureReporting(this::pollForAdmission));
     }
 
     /** Fails requests that have waited too long, frees disk space, and reports the last log index to the peers. */
@@ -207,37 +203,27 @@ public class ReplicatedLog extends AbstractSalesLog {
     }
 
     /**
-     * Polls until the election has admitted this node, and then lets the replica vote. This is needed only on a new
-     * data directory. To admit the node, the election confirms that the node never voted with another directory.
+     * Tells a replica that waits for its admission when the election lets this node vote. This runs for as long as the
+     * node does, because the election may find at any time that the data directory is an old copy.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
     private void pollForAdmission() {
-        if (mayStillAwaitAdmission(election().explain())) {
-            try {
-                scheduler.schedule(
-                        DaemonThreads.withFailureReporting(this::pollForAdmission),
-                        ADMISSION_RETRY_MILLIS,
-                        TimeUnit.MILLISECONDS);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("The replicated log stops waiting for this node to join the election, because the node is"
-                        + " shutting down");
-            }
-        } else {
-            sendToKernel(replica, ReplicaRequest.Admitted::new);
+        long pauseMillis = election().votingState().isImpaired() ? ADMISSION_RETRY_MILLIS : CHECK_MILLIS;
+        if (isVoting()) {
+            // Ask again on the event loop, where the election cannot withdraw the vote before the replica has the
+            // request.
+            sendToKernel(replica, () -> kernel.awaitsAdmission() && isVoting() ? new ReplicaRequest.Admitted() : null);
+        }
+        try {
+            scheduler.schedule(
+                    DaemonThreads.withFailureReporting(this::pollForAdmission), pauseMillis, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The replicated log stops asking whether this node may vote, because the node is shutting down");
         }
     }
 
-    /**
-     * Returns whether the election may not have admitted this node yet. If the election is stalled or does not run, its state
-     * is unknown and the result is true. That is the safe choice, because sales can be lost if a node with a new data
-     * directory votes too early.
-     */
-    static boolean mayStillAwaitAdmission(Explanation state) {
-        return switch (state.key()) {
-            case Explanation.NOT_STARTED, Explanation.STOPPED, Explanation.HALTED -> true;
-            case Explanation.DOES_NOT_ANSWER, Explanation.CALLBACK_STUCK, Explanation.TASK_STUCK -> true;
-            default -> state.detail(Explanation.NON_VOTING).isPresent();
-        };
+    private boolean isVoting() {
+        return election().votingState().kind() == VotingState.Kind.VOTING;
     }
 
     // ---- callers
@@ -315,11 +301,11 @@ public class ReplicatedLog extends AbstractSalesLog {
      */
     private boolean tryProcessOnEventLoop(Notice notice) {
         if (notice instanceof ReplicaNotice.Compacted) {
-            compaction.measureAfterCompaction(entries);
+            compaction.measureAfterCompaction(kernel.log());
         } else if (needsMeasuring) {
             // A replica that has a log publishes its term as soon as it has loaded the log.
             needsMeasuring = false;
-            compaction.measure(entries);
+            compaction.measure(kernel.log());
         }
         boolean passedOn = notice instanceof ReplicaNotice.Committed
                 || notice instanceof ReplicaNotice.ReadConfirmed

@@ -112,6 +112,16 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         return this;
     }
 
+    /**
+     * Makes this replica rely on the election to say when a replaced or restored disk knows the current voters. A learner
+     * then asks its peers only after {@link ReplicaRequest.Admitted}, and three voters become two only when both have
+     * the log. Call it before the start.
+     */
+    public ReplicaKernel besideElection() {
+        state.hasElection = true;
+        return this;
+    }
+
     /** Returns whether a journal record replaces all earlier records, so that the host may delete them. */
     public static boolean replacesEarlierRecords(Value record) {
         return record instanceof Value.Rec rec && rec.name().equals(ReplicaLog.COMPACTED);
@@ -255,7 +265,8 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     }
 
     private void onAdmitted() {
-        if (learner.startVotingIfAwaitingAdmission() && postponedToken > 0) {
+        learner.onAdmitted();
+        if (learner.canVote() && postponedToken > 0) {
             long token = postponedToken;
             postponedToken = 0;
             onLeadRequest(token);
@@ -480,6 +491,11 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      */
     public String findMembershipChangeBlocker(Roster next) {
         return coordinator.findMembershipChangeBlocker(next);
+    }
+
+    /** Returns whether this replica waits for {@link ReplicaRequest.Admitted}, as it does after each return from a copy. */
+    public boolean awaitsAdmission() {
+        return learner.awaitsAdmission();
     }
 
     // ---- inspecting the state, for tests and the simulator

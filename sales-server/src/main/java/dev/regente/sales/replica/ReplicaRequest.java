@@ -67,8 +67,8 @@ public sealed interface ReplicaRequest extends Ask {
     record Installed(Position position) implements ReplicaRequest {}
 
     /**
-     * The election confirmed that this node never voted with another data directory, so the replica may start to vote.
-     * Has no effect unless the replica is waiting for this confirmation ({@link VotingStatus#WAITS}).
+     * The election lets this node vote with its data directory. A replica on its first directory starts to vote, and a
+     * learner starts to catch up. Has no effect unless the replica {@linkplain ReplicaKernel#awaitsAdmission waits for it}.
      */
     record Admitted() implements ReplicaRequest {}
 

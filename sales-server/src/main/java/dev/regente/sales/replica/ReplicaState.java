@@ -52,6 +52,9 @@ final class ReplicaState {
     /** Whether the membership has changed since this process started. */
     private boolean hasNewMembers;
 
+    /** See {@link ReplicaKernel#besideElection}. */
+    boolean hasElection;
+
     /** The host passed with the event being handled. It is valid only until the handler returns. */
     Host<ReplicaMessage> host;
 

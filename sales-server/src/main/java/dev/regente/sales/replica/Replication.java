@@ -174,6 +174,18 @@ final class Replication {
         if (findHighestReachedByMajority(log.durableIndex(), follower -> follower.durable) < state.commitIndex()) {
             return "a majority of the current members must first store the whole log; try again in a moment";
         }
+        if (state.hasElection
+                && state.roster.voters().size() == 3
+                && next.voters().size() == 2) {
+            // If one of two voters loses its disk, the other one is the only source of the log.
+            for (NodeId voter : next.voters()) {
+                long stored = voter.equals(state.self) ? log.durableIndex() : followers.get(voter).durable;
+                if (stored < state.commitIndex()) {
+                    return voter + " must first store the whole log, because only two voters remain. If it runs and"
+                            + " new sales keep it behind, stop the node that you remove";
+                }
+            }
+        }
         for (Follower follower : followers.values()) {
             boolean isNewVoter = !follower.votes && next.votes(follower.id);
             if (isNewVoter && follower.durable + state.config.limits().entries() < state.commitIndex()) {

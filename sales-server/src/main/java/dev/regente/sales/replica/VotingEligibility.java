@@ -15,8 +15,9 @@ import java.util.TreeMap;
  * <ul>
  *   <li>In a new cluster, the node sends nothing until the election has admitted it, that is, has confirmed that the
  *       node never voted with another disk.
- *   <li>Otherwise the node is a learner and catches up first. The learner asks all other voters where their logs end.
- *       That request also makes the leader discard the learner's earlier acknowledgements.
+ *   <li>Otherwise the node is a learner and catches up first. The learner waits for the election's admission too, because
+ *       its list of voters may be outdated until then. It then asks all other voters where their logs end. That request
+ *       also makes the leader discard the learner's earlier acknowledgements.
  *   <li>A learner votes again once its log is as up to date as every reported end, or has a committed entry with a
  *       higher index than all reported ends.
  *   <li>Until then a learner stores entries, but promises a term only to the node with the newest log. That exception
@@ -44,6 +45,8 @@ final class VotingEligibility {
     private long nonce;
     /** The highest last index among the other voters' logs; {@link #UNKNOWN} until all have replied. */
     private long highestPeerIndex = UNKNOWN;
+    /** Whether this learner has asked nobody yet, because the election has not admitted its disk. */
+    private boolean learnsAfterAdmission;
 
     VotingEligibility(ReplicaState state, VotingStatus onNewDisk) {
         this.state = state;
@@ -124,7 +127,7 @@ final class VotingEligibility {
     }
 
     /**
-     * Starts to catch up by asking all other voters where their logs end.
+     * Starts to catch up by asking all other voters where their logs end, as soon as the election has admitted the disk.
      *
      * @param number seeds the nonce of the requests; must differ each time this disk starts to catch up
      */
@@ -135,7 +138,12 @@ final class VotingEligibility {
         answers.clear();
         ends.clear();
         log.writeStatus(VotingStatus.LEARNS, state.host);
-        requestLogEnds();
+        learnsAfterAdmission = state.hasElection;
+        if (learnsAfterAdmission) {
+            state.host.stopTimer(LEARN);
+        } else {
+            requestLogEnds();
+        }
     }
 
     /**
@@ -196,16 +204,18 @@ final class VotingEligibility {
         return status;
     }
 
-    /**
-     * Lets this node vote because the election admitted its disk. Returns false if the node was not waiting for
-     * admission.
-     */
-    boolean startVotingIfAwaitingAdmission() {
-        if (status != VotingStatus.WAITS || log.votingStatus() != null) {
-            return false;
+    boolean awaitsAdmission() {
+        return learnsAfterAdmission || (status == VotingStatus.WAITS && log.votingStatus() == null);
+    }
+
+    /** Lets a first disk vote, and a learner ask its peers, because the election has admitted the disk. */
+    void onAdmitted() {
+        if (learnsAfterAdmission) {
+            learnsAfterAdmission = false;
+            requestLogEnds();
+        } else if (awaitsAdmission()) {
+            startVoting("admitted");
         }
-        startVoting("admitted");
-        return true;
     }
 
     private void startVoting(String reason) {
@@ -254,7 +264,9 @@ final class VotingEligibility {
      * starts to vote if all nodes are new or this node has caught up.
      */
     private void evaluateLogEndReplies() {
-        if (highestPeerIndex != UNKNOWN || !answers.keySet().containsAll(state.others)) {
+        if (learnsAfterAdmission
+                || highestPeerIndex != UNKNOWN
+                || !answers.keySet().containsAll(state.others)) {
             return;
         }
         long last = 0;
@@ -316,7 +328,8 @@ final class VotingEligibility {
                         .with("promised", answer.promised())
                         .with("votes", answer.votes()),
                 rec -> new ReplicaMessage.LogEndReply(nonce, rec.num("last"), rec.num("promised"), rec.flag("votes")));
-        // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
+        // Save these fields only when they are set, so that the state hashes in recorded simulations stay valid.
+        learnsAfterAdmission = fields.optional("unadmitted", learnsAfterAdmission) && fields.flag("unadmitted", true);
         if (fields.optional("ended", !ends.isEmpty())) {
             ReplicaState.saveOrRestoreMap(fields, "ended", "ends", ends, Position::toValue, Position::fromValue);
         } else {

@@ -7,7 +7,6 @@ import dev.regente.election.Attachment;
 import dev.regente.election.Election;
 import dev.regente.election.Leadership;
 import dev.regente.election.kernel.Ask;
-import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.database.SalesDatabase;
@@ -379,18 +378,5 @@ class ReplicatedLogTest {
         log.onContactNotice(new PeerMessagingNotice.Received(NodeId.of(2), new PeerMessage.LogEnd(6 * COMPACTION)));
         commit(6 * COMPACTION + 1, 7 * COMPACTION);
         assertThat(compactions.poll(5, TimeUnit.MINUTES)).isEqualTo(new ReplicaRequest.Compact(6 * COMPACTION));
-    }
-
-    /** A replica with a new disk must stay silent while the election is silent, or while that is unknown. */
-    @Test
-    void nodeMayBeUnadmittedWhileElectionIsSilentOrUnknown() {
-        assertThat(ReplicatedLog.mayStillAwaitAdmission(
-                        Explanation.of("no-leader").with("mute", "replaces a lost disk")))
-                .isTrue();
-        assertThat(List.of("does-not-answer", "halted", "not-started", "stopped", "callback-stuck", "task-stuck"))
-                .allMatch(key -> ReplicatedLog.mayStillAwaitAdmission(Explanation.of(key)));
-        assertThat(ReplicatedLog.mayStillAwaitAdmission(
-                        Explanation.of("follows").with("leader", "n3")))
-                .isFalse();
     }
 }

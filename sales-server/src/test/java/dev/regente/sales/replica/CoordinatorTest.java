@@ -8,6 +8,7 @@ import static dev.regente.sales.replica.TestReplica.payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Roster;
 import dev.regente.sales.replica.ReplicaMessage.Ack;
 import dev.regente.sales.replica.ReplicaMessage.Append;
 import dev.regente.sales.replica.ReplicaMessage.Fetched;
@@ -22,6 +23,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CoordinatorTest {
+    @Test
+    void threeVotersBecomeTwoOnlyIfBothHaveTheLog() {
+        TestReplica node = TestReplica.serving();
+        ReplicaKernel kernel = node.kernel().besideElection();
+        Roster withoutSecond = new Roster(
+                List.of(Roster.of(3).member(TestReplica.N1), Roster.of(3).member(N3)));
+        assertThat(kernel.findMembershipChangeBlocker(Roster.of(2)))
+                .as("the removal of a dead node")
+                .isEmpty();
+        assertThat(kernel.findMembershipChangeBlocker(withoutSecond)).startsWith("n3 must first store the whole log");
+        node.receive(N3, new ReplicaMessage.Ack(1, 1, 1, 0, 0));
+        assertThat(kernel.findMembershipChangeBlocker(withoutSecond)).isEmpty();
+    }
+
     private static Position at(long term, long index) {
         return new Position(term, index);
     }

@@ -6,6 +6,7 @@ import static dev.regente.sales.replica.TestReplica.entries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.replica.ReplicaMessage.Ack;
 import dev.regente.sales.replica.ReplicaMessage.Append;
@@ -36,6 +37,23 @@ class VotingEligibilityTest {
                         "notice Eligible[eligible=true, reason=admitted]",
                         "to n2 Promise[term=3]",
                         "to n3 Promise[term=3]");
+    }
+
+    @Test
+    void learnerAsksTheVotersOnlyAfterEachAdmission() {
+        TestReplica node = TestReplica.fresh();
+        node.kernel().besideElection();
+        for (long copy = 1; copy <= 2; copy++) {
+            assertThat(node.kernel().awaitsAdmission()).isFalse();
+            node.ask(new ReplicaRequest.RestoredFromCopy(copy));
+            assertThat(node.output()).noneMatch(effect -> effect.startsWith("to "));
+            node.ask(new ReplicaRequest.Members(Roster.of(1), false));
+            assertThat(node.kernel().canVote()).as("alone in an outdated list").isFalse();
+            node.ask(new ReplicaRequest.Members(Roster.of(3), false));
+            assertThat(node.kernel().awaitsAdmission()).isTrue();
+            node.ask(new ReplicaRequest.Admitted());
+            assertThat(node.output()).hasSize(2).allMatch(effect -> effect.contains("LogEndRequest"));
+        }
     }
 
     /** A learner; the other nodes hold at most three entries, and promised at most term 4. */

@@ -2,8 +2,13 @@ package dev.regente.sales.server;
 
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.Election;
+import dev.regente.election.Members;
+import dev.regente.election.VotingState;
 import dev.regente.sales.log.ReplicatedLog;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +53,53 @@ class AfterChangeIT {
         cluster.node(asked).election().members().add(id, peers(id).substring(2), step -> {});
     }
 
+    /** Begins to add a node that does not run, and so stays an observer. */
+    private void addAbsentObserver(int asked, int id) {
+        Members members = cluster.node(asked).election().members();
+        assertThatThrownBy(() -> members.add(id, peers(id).substring(2), step -> {
+                    if (step.contains("must connect")) {
+                        Thread.currentThread().interrupt();
+                    }
+                }))
+                .isInstanceOf(InterruptedException.class);
+    }
+
+    /** Copies the data directory of a stopped node. */
+    private Path copyData(int id) throws IOException {
+        Path copy = Files.createTempDirectory(directory, "copy");
+        try (Stream<Path> files = Files.list(cluster.data(id))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+        return copy;
+    }
+
+    private void replaceData(int id, Path other) throws IOException {
+        Files.move(
+                cluster.data(id), Files.createTempDirectory(directory, "lost").resolve("data"));
+        Files.move(other, cluster.data(id));
+    }
+
+    /** Makes a node look as if it had been down since the copy. It notices no restore, because its marker file stays. */
+    private void rewindData(int id, Path copy) throws IOException {
+        try (Stream<Path> files = Files.list(copy)) {
+            for (Path file : files.toList()) {
+                if (!file.getFileName().toString().startsWith("marks")) {
+                    Files.write(cluster.data(id).resolve(file.getFileName()), Files.readAllBytes(file));
+                }
+            }
+        }
+    }
+
+    private static void assertWaitsAmongTwo(Election election, String forWhom) throws Exception {
+        await(
+                "it votes, or waits for a third voter",
+                () -> !election.votingState().isImpaired()
+                        || election.votingState().description().contains("only two voters"));
+        assertThat(election.votingState().description()).contains(forWhom, "'regente node replace --force'");
+    }
+
     private void stop(int... ids) {
         IntStream.of(ids).forEach(cluster::stop);
     }
@@ -70,21 +122,9 @@ class AfterChangeIT {
     void staleCoordinatorStopsAndNeitherSideLosesSales() throws Exception {
         cluster.start(1, peers(1));
         cluster.record("before");
-        try {
-            cluster.node(1).election().members().add(2, peers(2).substring(2), step -> {
-                if (step.contains("must connect")) {
-                    Thread.currentThread().interrupt();
-                }
-            });
-        } catch (InterruptedException e) {
-            stop(1);
-        }
-        Path copy = Files.createDirectory(directory.resolve("copy"));
-        try (Stream<Path> files = Files.list(cluster.data(1))) {
-            for (Path file : files.toList()) {
-                Files.copy(file, copy.resolve(file.getFileName()));
-            }
-        }
+        addAbsentObserver(1, 2);
+        stop(1);
+        Path copy = copyData(1);
         cluster.start(1, peers(1));
         for (int id = 2; id <= 3; id++) {
             cluster.start(id, peers(1, -id));
@@ -96,8 +136,7 @@ class AfterChangeIT {
                 .allMatch(node -> node.role().equals("voter")));
         stop(1, 2, 3);
 
-        Files.move(cluster.data(1), directory.resolve("lost"));
-        Files.move(copy, cluster.data(1));
+        replaceData(1, copy);
         cluster.start(1, peers(1));
         for (String sale : List.of("alone-1", "alone-2", "alone-3")) {
             cluster.record(sale);
@@ -112,6 +151,84 @@ class AfterChangeIT {
         cluster.record("afterwards");
         awaitSales(3, 2, 3);
         awaitSales(4, 1);
+    }
+
+    @Test
+    void restoredOneOfTwoVotersWaitsForTheThirdThatHasTheSales() throws Exception {
+        cluster.start(1, peers(1, 2));
+        cluster.start(2, peers(1, 2));
+        cluster.record("before");
+        addAbsentObserver(2, 3);
+        stop(1, 2);
+        Path firstBeforeGrowth = copyData(1);
+        Path secondBeforeGrowth = copyData(2);
+        cluster.start(1, peers(1, 2));
+        cluster.start(2, peers(1, 2));
+        cluster.start(3, peers(1, 2, -3));
+        add(2, 3);
+        stop(1);
+        cluster.record("of-the-second-and-third");
+        stop(2, 3);
+
+        rewindData(1, firstBeforeGrowth);
+        replaceData(2, secondBeforeGrowth);
+        cluster.start(1, peers(1, 2));
+        cluster.start(2, peers(1, 2));
+        assertWaitsAmongTwo(cluster.node(2).election(), "node 3");
+        assertThat(cluster.node(1).election().votingState().kind()).isEqualTo(VotingState.Kind.VOTING);
+        cluster.start(3, peers(1, 2, -3));
+        cluster.record("afterwards");
+        awaitSales(3, 1, 2, 3);
+    }
+
+    @Test
+    void nodeThatIsRemovedRestoredAndAddedAgainVotesWithoutARestart() throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            cluster.start(id);
+        }
+        for (int id = 1; id <= 3; id++) {
+            cluster.awaitReady(id);
+        }
+        stop(1);
+        cluster.node(3).election().members().remove(1, step -> {});
+        cluster.record("of-two");
+
+        replaceData(1, copyData(1));
+        cluster.start(1);
+        await(
+                "node 1 knows of its removal",
+                () -> cluster.node(1).election().explain().key().equals("no-member-any-more"));
+        // Let the node's last request time out, so that only the new list can make it ask again.
+        Thread.sleep(2 * cluster.node(1).election().config().timeout().toMillis());
+        add(3, 1);
+        await("node 1 votes", () -> cluster.node(1).election().votingState().kind() == VotingState.Kind.VOTING);
+        cluster.awaitReady(1);
+        stop(3);
+        cluster.record("of-the-first-and-second");
+        awaitSales(2, 1, 2);
+    }
+
+    @Test
+    void replacementOfOneOfTwoVotersWaitsUntilItIsForced() throws Exception {
+        cluster.start(1, peers(1));
+        cluster.start(2, peers(1, -2));
+        add(1, 2);
+        cluster.record("before");
+        stop(2);
+
+        replaceData(2, Files.createDirectory(directory.resolve("empty")));
+        try (Election replacing = cluster.startReplacement(2, peers(1, 2), false)) {
+            assertWaitsAmongTwo(replacing, "any other node");
+        }
+        cluster.start(2, peers(1, 2));
+        assertWaitsAmongTwo(cluster.node(2).election(), "any other node");
+        stop(2);
+        try (Election forced = cluster.startReplacement(2, peers(1, 2), true)) {
+            await("replaced", () -> forced.votingState().kind() == VotingState.Kind.VOTING);
+        }
+        cluster.start(2, peers(1, 2));
+        cluster.record("afterwards");
+        awaitSales(2, 1, 2);
     }
 
     @Test

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.election.Election;
-import dev.regente.election.ElectionRequest;
 import dev.regente.election.Preemption;
 import dev.regente.election.Safety;
+import dev.regente.election.VotingState;
 import dev.regente.election.kernel.Value;
 import dev.regente.kit.FreePorts;
 import dev.regente.sales.domain.Cents;
@@ -17,6 +17,7 @@ import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.Sale;
+import dev.regente.sales.log.ReplicaWiring;
 import dev.regente.sales.log.ReplicatedLog;
 import dev.regente.sales.log.SalesLogException;
 import java.net.URI;
@@ -145,18 +146,24 @@ final class TestCluster implements AutoCloseable {
 
     /** Does what {@code regente node replace} does for a stopped node. */
     void replaceDisk(int id) throws Exception {
-        try (Election replacing = Election.builder("test")
+        try (Election replacing = startReplacement(id, peers, false)) {
+            await("replaced", () -> replacing.votingState().kind() == VotingState.Kind.VOTING);
+        }
+    }
+
+    /** Starts the election of {@code regente node replace}. */
+    Election startReplacement(int id, String itsPeers, boolean force) throws Exception {
+        return Election.builder("test")
                 .node(id)
-                .peers(peers)
+                .peers(itsPeers)
                 .safety(Safety.TOKENS)
                 .preemption(Preemption.afterStable(Duration.ofSeconds(1)))
                 .asksBeforeHandOff()
                 .data(data(id))
-                .build()) {
-            replacing.start();
-            replacing.control().request(new ElectionRequest.Replace(false));
-            await("replaced", () -> !replacing.explain().toString().matches("does-not-answer.*|.*mute=.*"));
-        }
+                .replacesLostDisk(force)
+                .protectsWritesOf(ReplicaWiring.NAME)
+                .build()
+                .start();
     }
 
     SalesNode node(int id) {
