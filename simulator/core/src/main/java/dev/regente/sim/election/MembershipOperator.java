@@ -34,6 +34,7 @@ public final class MembershipOperator {
     private final BiPredicate<NodeId, Roster> mayChange;
     private Set<NodeId> wanted = Set.of();
     private boolean isChanging;
+    private boolean forcesNewDisks;
     /** The nodes that were the only voter, or were requested to be, before a later membership change. */
     private final Set<NodeId> onlyVoters = new TreeSet<>();
 
@@ -49,6 +50,14 @@ public final class MembershipOperator {
         this.initialVoters = scenario.firstVoters();
         this.inOneStep = inOneStep;
         this.mayChange = mayChange;
+    }
+
+    /**
+     * Makes this operator give a node its vote with {@code add --force} if the leader knows another disk of that node, as
+     * the command advises. Otherwise the vote goes to the known disk.
+     */
+    public void forceNewDisks() {
+        forcesNewDisks = true;
     }
 
     /**
@@ -139,8 +148,21 @@ public final class MembershipOperator {
         if (members == null) {
             simulation.ask(leader, ElectionProgram.PART, new ElectionAsk.HandOff(null));
         } else if (mayChange.test(leader, new Configuration(0, 0, members).toRoster(leader))) {
-            simulation.ask(leader, ElectionProgram.PART, new ElectionAsk.ChangeMembers(members));
+            List<Member> named = members.stream()
+                    .map(each -> forcesNewDisks ? nameNewDisk(each, simulation, kernel) : each)
+                    .toList();
+            simulation.ask(leader, ElectionProgram.PART, new ElectionAsk.ChangeMembers(named));
         }
+    }
+
+    private static Member nameNewDisk(Member member, World world, ElectionKernel leader) {
+        NodeId id = member.id();
+        boolean getsVote = member.votes()
+                && leader.configuration() != null
+                && !leader.configuration().voters().contains(id);
+        return getsVote && leader.findKnownDiskIdentity(id) != 0
+                ? new Member(id, member.role(), 0, "", world.disk(id).identity())
+                : member;
     }
 
     /**

@@ -67,7 +67,7 @@ final class ReplicaChecker implements Checker {
         long promised;
         long published;
         long commit;
-        /** Whether the disk was restored from an older copy, and its node has not caught up since. */
+        /** Whether the disk was replaced or restored from an older copy, and its node has not caught up since. */
         boolean returned;
 
         /**
@@ -116,6 +116,7 @@ final class ReplicaChecker implements Checker {
 
     private final BooleanSupplier votersAreFixed;
     private final Map<NodeId, Position> backups;
+    private final boolean replacesLostDisks;
     private final Map<NodeId, DiskContent> disks = new TreeMap<>();
     private final TreeMap<Long, Fact> committed = new TreeMap<>();
     private final Map<Value.Bytes, Long> indexOf = new HashMap<>(); // never iterated: its order is undefined
@@ -126,7 +127,7 @@ final class ReplicaChecker implements Checker {
     private long lastAcknowledged;
 
     ReplicaChecker() {
-        this(() -> true, Map.of());
+        this(() -> true, Map.of(), false);
     }
 
     /**
@@ -134,8 +135,10 @@ final class ReplicaChecker implements Checker {
      * membership has never changed.
      *
      * @param backups the position at which each restored node begins
+     * @param replacesLostDisks whether a node with an empty disk catches up before it votes
      */
-    ReplicaChecker(BooleanSupplier votersAreFixed, Map<NodeId, Position> backups) {
+    ReplicaChecker(BooleanSupplier votersAreFixed, Map<NodeId, Position> backups, boolean replacesLostDisks) {
+        this.replacesLostDisks = replacesLostDisks;
         this.backups = backups;
         this.votersAreFixed = votersAreFixed;
     }
@@ -151,7 +154,9 @@ final class ReplicaChecker implements Checker {
 
     @Override
     public void after(Occurrence occurrence, World world) {
-        if (occurrence.kind() == Occurrence.Kind.DISK && occurrence.detail().startsWith("disk returns")) {
+        boolean isRestore =
+                occurrence.kind() == Occurrence.Kind.DISK && occurrence.detail().startsWith("disk returns");
+        if (isRestore || (replacesLostDisks && isDiskLoss(occurrence))) {
             disks.computeIfAbsent(occurrence.node(), id -> new DiskContent()).returned = true;
             reloadDiskAndCheckCopies(occurrence.node(), world);
         } else if (occurrence.kind() == Occurrence.Kind.CRASHED) {
@@ -159,6 +164,10 @@ final class ReplicaChecker implements Checker {
         } else if (PART.equals(occurrence.part())) {
             onReplicaEvent(occurrence, world);
         }
+    }
+
+    static boolean isDiskLoss(Occurrence occurrence) {
+        return occurrence.kind() == Occurrence.Kind.DISK && occurrence.detail().equals("loses its disk");
     }
 
     private void onReplicaEvent(Occurrence occurrence, World world) {

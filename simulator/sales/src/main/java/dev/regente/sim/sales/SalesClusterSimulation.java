@@ -30,6 +30,7 @@ import dev.regente.sim.election.LaterRules;
 import dev.regente.sim.election.MembershipOperator;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Comparator;
 import java.util.List;
@@ -58,17 +59,37 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
     /** The position of the backup with which each restored node begins. The other nodes begin empty. */
     final Map<NodeId, Position> backups = new TreeMap<>();
 
+    /** The rules of the election that are switched off. */
+    final Set<Rule> removedElectionRules;
+    /** False only in recordings of releases up to 0.9, whose replicas vote from their first start. */
+    final boolean startsAsServer;
+    /** Tests switch this off to show what the wait among two voters prevents. */
+    boolean protectsWrites = true;
+
     boolean hasFixedMembers;
     Simulation world;
+    private ServerProcesses processes;
 
     /** Creates a run whose replicas have the given safety rules switched off. */
     SalesClusterSimulation(Scenario scenario, Set<ReplicaRule> removed) {
         this.scenario = scenario;
         this.removed = removed;
+        this.removedElectionRules = LaterRules.of(scenario.cluster());
+        this.startsAsServer = !LibrarySettings.predatesRelease010(scenario.cluster());
         this.hasFixedMembers = !scenario.changesMembers();
         this.operator = new MembershipOperator(scenario, false, (leader, next) -> findReplica(world, leader)
                 .findMembershipChangeBlocker(next)
                 .isEmpty());
+    }
+
+    /** Called before the first node starts. */
+    final void attachTo(Simulation simulation) {
+        world = simulation;
+        processes = new ServerProcesses(simulation, scenario.lastFaultNanos(), protectsWrites);
+        if (startsAsServer) {
+            processes.start();
+            operator.forceNewDisks();
+        }
     }
 
     abstract Application createApplication();
@@ -87,7 +108,6 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
                 .withTransferConsent(true)
                 .withStagger(scenario.cluster().staggers());
-        Set<Rule> removed = LaterRules.of(scenario.cluster());
         Application application = createApplication().savingNoticesIf(!world.hasFingerprint());
         if (applied.isEmpty() && backups.containsKey(node)) {
             application.advanceToSnapshot(backups.get(node));
@@ -95,7 +115,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
         }
         ReplicaKernel replica = createReplica(node, applied);
         return List.of(
-                new Part<>(ELECTION, new ElectionKernel(settings, BullyNominator::new, removed)),
+                new Part<>(ELECTION, new ElectionKernel(settings, BullyNominator::new, removedElectionRules)),
                 new Part<>(REPLICA, backups.containsKey(node) ? replica.checkingBackup() : replica),
                 new Part<>(Application.PART, application));
     }
@@ -104,7 +124,18 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
         long index = Application.readAppliedPosition(applied).index();
         Position installed = Application.readInstalledPosition(applied);
         Roster members = MembershipOperator.initialRoster(scenario, node);
-        return new ReplicaKernel(
+        VotingStatus status = members.votes(node) ? VotingStatus.VOTES : VotingStatus.WAITS;
+        if (processes.runsReplace(node)) {
+            // That command runs only the election. A replica that knows no peer and is never admitted takes no part.
+            members = new Roster(List.of(new Roster.Member(node, Roster.Role.VOTER, 0)));
+            status = VotingStatus.WAITS;
+        } else if (startsAsServer) {
+            status = ReplicaWiring.chooseInitialStatus(ServerProcesses.readRecord(world, node)
+                    .filter(record ->
+                            !backups.containsKey(node) || record.disk().mayHaveVoted())
+                    .isPresent());
+        }
+        ReplicaKernel replica = new ReplicaKernel(
                 members,
                 node,
                 new ReplicaConfig(
@@ -114,11 +145,15 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 index,
                 installed,
                 removed,
-                members.votes(node) ? VotingStatus.VOTES : VotingStatus.WAITS);
+                status);
+        return startsAsServer ? replica.besideElection() : replica;
     }
 
     @Override
     public final List<Routed> route(NodeId node, String part, Notice notice) {
+        if (processes.runsReplace(node)) {
+            return List.of();
+        }
         if (notice instanceof ElectionNotice.MembersChanged change) {
             return routeToReplica(
                     new ReplicaRequest.Members(change.configuration().toRoster(node), change.isFirstDisk()));

@@ -48,7 +48,7 @@ final class SalesNodesSimulation extends SalesClusterSimulation {
     /** Creates a run whose replicas have the given safety rules switched off. */
     SalesNodesSimulation(Scenario scenario, Set<ReplicaRule> removed) {
         super(scenario, removed);
-        this.checker = new ReplicaChecker(() -> hasFixedMembers, backups);
+        this.checker = new ReplicaChecker(() -> hasFixedMembers, backups, startsAsServer);
     }
 
     @Override
@@ -68,7 +68,7 @@ final class SalesNodesSimulation extends SalesClusterSimulation {
 
     @Override
     public void workload(Simulation simulation) {
-        world = simulation;
+        attachTo(simulation);
         draw = simulation.choices().stream("workload/clients");
         simulation.at(0, this::sendClientRequest);
         simulation.at(scenario.untilNanos() - FAULT_FREE_NANOS, this::checkProgress);

@@ -78,7 +78,7 @@ class SalesServiceSimulation extends SalesClusterSimulation {
 
     @Override
     public void workload(Simulation simulation) {
-        world = simulation;
+        attachTo(simulation);
         clients.scheduleClients(simulation);
     }
 }

@@ -9,6 +9,7 @@ import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -84,7 +85,10 @@ class ReplayTest {
     }
 
     private static String fingerprint(SystemUnderTest system, Scenario scenario) {
-        Scenario released = scenario.with(scenario.cluster().withStagger(false).withFixedResend(true));
+        Scenario released = scenario.with(scenario.cluster()
+                .withStagger(false)
+                .withFixedResend(true)
+                .withSetting(LibrarySettings.LEGACY_0_9, "true"));
         return new ScenarioRun(system, released).run().fingerprint().toString();
     }
 }

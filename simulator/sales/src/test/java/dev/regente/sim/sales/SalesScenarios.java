@@ -19,6 +19,8 @@ import java.util.Set;
 final class SalesScenarios {
     private static final long SECOND = 1_000_000_000L;
     private static final FaultSchedules.Limits FAULTS = new FaultSchedules.Limits(10, 15_000_000_000L, false, true);
+    private static final FaultSchedules.Limits FEW_FAULTS =
+            new FaultSchedules.Limits(3, FAULTS.busyNanos(), false, true);
 
     private SalesScenarios() {}
 
@@ -86,6 +88,12 @@ final class SalesScenarios {
     /** The same, and an operator who wants other voters again and again. */
     static Scenario nodesWithOtherMembers(Scenario drawn) {
         return FaultSchedules.withOtherMembers(drawn, FAULTS.busyNanos());
+    }
+
+    /** Whole nodes with a few such faults, to which {@link ChangesWithLostDisks} adds its own. */
+    static Scenario nodesWithOtherMembersAndLostDisks(long seed) {
+        Scenario drawn = drawn("sales-nodes", seed % 3 == 0 ? 5 : 3, seed, Choices.seeded(seed), FEW_FAULTS);
+        return new ChangesWithLostDisks(drawn).addFaultsUntil(FAULTS.busyNanos());
     }
 
     /** The service under such conditions; every second seed draws from every kind of fault. */

@@ -1,0 +1,169 @@
+package dev.regente.sim.sales;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.NonVoting;
+import dev.regente.election.protocol.Rule;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Violation;
+import dev.regente.sim.replay.GeneratedRun;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Seeds;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** No acknowledged sale is lost or doubled, and the shop sells again, when a disk is restored or lost while the members change. */
+@Tag("slow")
+class LostDisksTest {
+    private record Mutant(Consumer<SalesNodesSimulation> removeCure) implements SystemUnderTest {
+        @Override
+        public String name() {
+            return "sales-nodes";
+        }
+
+        @Override
+        public String description() {
+            return "sales nodes with a defect";
+        }
+
+        @Override
+        public SystemRun open(Scenario scenario) {
+            SalesNodesSimulation simulation = new SalesNodesSimulation(scenario, Set.of());
+            removeCure.accept(simulation);
+            return simulation;
+        }
+
+        /** Returns the first property that the generator shows to be violated. */
+        String findViolation() {
+            return LongStream.rangeClosed(1, 200)
+                    .mapToObj(seed -> new ScenarioRun(this, SalesScenarios.nodesWithOtherMembersAndLostDisks(seed))
+                            .runUnhashed(Choices.seeded(seed), List.of()))
+                    .flatMap(outcome -> outcome.violations().stream())
+                    .map(Violation::property)
+                    .findFirst()
+                    .orElse("none");
+        }
+    }
+
+    @Test
+    void noSaleIsLostAndSalesResume() {
+        for (long seed : Seeds.of(8, 400)) {
+            GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(seed));
+        }
+    }
+
+    @Test
+    void generatorReachesEachNumberOfVotersAndEachWait() {
+        Set<String> missing = new TreeSet<>(List.of("1", "2", "3", "5"));
+        missing.addAll(List.of("RESTORED", "REPLACES", "RESTORED_AMONG_TWO", "REPLACES_AMONG_TWO"));
+        for (long seed = 1; seed <= 50 && !missing.isEmpty(); seed++) {
+            new ScenarioRun(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(seed))
+                    .run(Choices.seeded(seed), List.of((occurrence, world) -> {
+                        if (SalesClusterSimulation.ELECTION.equals(occurrence.part())) {
+                            removeReached(
+                                    missing, world.kernel(occurrence.node(), occurrence.part(), ElectionKernel.class));
+                        }
+                    }));
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    private static void removeReached(Set<String> missing, ElectionKernel election) {
+        NonVoting obstacle = election.findObstacle();
+        if (obstacle != null) {
+            missing.remove(obstacle.cause().name());
+        } else if (election.configuration() != null && election.token() > 0) {
+            missing.remove(String.valueOf(election.configuration().voters().size()));
+        }
+    }
+
+    @Test
+    void salesAreLostIfOneOfTwoVotersDoesNotWait() {
+        assertThat(new Mutant(simulation -> simulation.protectsWrites = false).findViolation())
+                .isIn("Agreement", "NoLoss", "NotTruncated", "Linearizable");
+    }
+
+    @Test
+    void nodeThatIsAddedAgainStaysOutIfItDoesNotAskAgain() {
+        assertThat(new Mutant(simulation -> simulation.removedElectionRules.add(Rule.ASK_AGAIN_AFTER_CHANGE))
+                        .findViolation())
+                .isIn("Agreed", "Converged");
+    }
+
+    static Stream<String> knownLosses() {
+        return Stream.of("""
+                name: a restored node does not know that a third voter was added
+                cluster: { nodes: 3 }
+                faults:
+                  - { at: 0s, members: [1, 2] }
+                  - { at: 1s, crash: 3, for: 1s }
+                  - { at: 1s, members: [1, 2, 3] }
+                  - { at: 2s, crash: 1, for: 2s }
+                  - { at: 4s, crash: 3, for: 3s }
+                  - { at: 4s, restore: 2, to: 3500ms ago }
+                """, """
+                name: the third voter answers the election, and stops before the replica has asked it
+                cluster: { nodes: 3 }
+                faults:
+                  - { at: 0s, members: [1, 2] }
+                  - { at: 1s, crash: 3, for: 1s }
+                  - { at: 1s, members: [1, 2, 3] }
+                  - { at: 2s, crash: 1, for: 2s }
+                  - { at: 4s, crash: 3, for: 3s }
+                  - { at: 4s, restore: 2, to: 2s ago }
+                  - { at: 7010ms, crash: 3, for: 3s }
+                """, """
+                name: a restored node adopts a removal that was never completed
+                cluster: { nodes: 3 }
+                faults:
+                  - { at: 1990ms, partition: [[3], [1, 2]], heal: 3800ms }
+                  - { at: 2s, members: [1, 3] }
+                  - { at: 3800ms, partition: [[2], [1, 3]], heal: 7s }
+                  - { at: 3800ms, restore: 1, to: 3s ago }
+                """, """
+                name: a restored node gets the log ends of its old list before the new list
+                cluster: { nodes: 5 }
+                faults:
+                  - { at: 0s, members: [1, 2, 3] }
+                  - { at: 1s, members: [1, 2, 3, 4, 5] }
+                  - { at: 2s, partition: [[1, 2], [3, 4, 5]], heal: 4s }
+                  - { at: 4s, crash: [4, 5], for: 3s }
+                  - { at: 4s, restore: 3, to: 3500ms ago }
+                  - { at: 4s, match: MEMBERS any->3, do: drop, for: 200ms }
+                """, """
+                name: three voters become two while one that remains lacks sales
+                cluster: { nodes: 3 }
+                faults:
+                  - { at: 6s, match: Append any->1, do: drop, for: 1300ms }
+                  - { at: 7s, members: [1, 3] }
+                  - { at: 7300ms, crash: 2, for: 3s }
+                  - { at: 7300ms, restore: 3, to: 3s ago }
+                """);
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("knownLosses")
+    void lossOfAnEarlierReleaseIsPrevented(String yaml) {
+        Scenario scenario = ScenarioYaml.read("loss", yaml + "system: sales-nodes\nseed: 3\nuntil: 32s\n");
+        GeneratedRun.check(new SalesNodeSystem(), scenario);
+        Scenario released = scenario.with(scenario.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true"));
+        assertThat(new ScenarioRun(new SalesNodeSystem(), released).run().violations())
+                .as(scenario.name())
+                .extracting(Violation::property)
+                .containsAnyOf("Agreement", "NoLoss", "NotTruncated", "Linearizable", "one-leader-per-term");
+    }
+}
