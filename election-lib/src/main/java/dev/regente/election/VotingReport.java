@@ -95,8 +95,8 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
                         Kind.UNKNOWN_DISK,
                         "it was restored from a backup, but has met " + nodes + " with data from before the restore."
                                 + " Restore the same backup there too. If you only stop the old nodes, restart the"
-                                + " restored nodes afterwards. If they still wait, stop all nodes, and restore each again."
-                                + " To keep the old cluster instead, move this node's data directory away, and run "
+                                + " restored nodes that report this. If they still wait, stop all nodes, and restore each"
+                                + " again. To keep the old cluster instead, move this node's data directory away, and run "
                                 + replace);
             case NEW ->
                 new VotingState(

@@ -57,7 +57,7 @@ final class RandomOperator {
 
     /**
      * Restores a backup machine by machine amid faults, while the old nodes run on, and demands a leader in the end. The
-     * last machine may be only stopped, and then the restored nodes are restarted, as they advise.
+     * last machine may be only stopped, and then the restored nodes that advise it are restarted.
      */
     void restoreOneByOne() {
         cluster.foundsOnlyWithAll = random.nextBoolean();
@@ -90,8 +90,11 @@ final class RandomOperator {
                 cluster.reached.add("waits for an old node");
             }
             if (random.nextInt(4) == 0) {
-                cluster.reached.add("restart");
-                cluster.start(list.get(random.nextInt(list.size())), list, false);
+                EditedNode node = cluster.running.get(list.get(random.nextInt(list.size())));
+                boolean isFounder =
+                        node.isUnderTest() && node.election.termRecord().disk().admitted();
+                cluster.reached.add(isFounder ? "restart of a founder" : "restart");
+                cluster.start(node.machine, list, false);
             }
             injectFault(false);
         }
@@ -99,19 +102,28 @@ final class RandomOperator {
         if (leavesOneOut) {
             cluster.reached.add("old node is only stopped");
             cluster.stop(order.get(0));
-            restored.forEach(machine -> cluster.start(machine, list, false));
+            cluster.run(7 * SECOND);
+            cluster.nodes().stream()
+                    .filter(node -> hasObstacle(node, NonVoting.Cause.EARLIER_CLUSTER))
+                    .forEach(node -> cluster.start(node.machine, list, false));
         }
-        if (!awaitOneLeader(restored)
-                && cluster.nodes().stream()
-                        .anyMatch(node -> node.plan().lineage().isForced())) {
-            // The node has taken a forced member of an earlier restore for one of its own.
-            cluster.check(cluster.kind == Kind.RESTORED, "a restored node disregards members that were not restored");
+        // A node that comes after the founding gets its vote only from all others (R13).
+        List<Integer> voters = leavesOneOut ? List.of() : restored;
+        if (!awaitOneLeader(voters) && mustRestoreAgain(leavesOneOut)) {
             cluster.reached.add("advice: restore all again");
             restored.forEach(cluster::restore);
             restored.forEach(machine -> cluster.start(machine, list, false));
         }
-        cluster.check(awaitOneLeader(restored), "a restore ends with a leader");
+        cluster.check(awaitOneLeader(voters), "a restore ends with a leader");
         cluster.check(cluster.invariants.exemptions.isEmpty(), "a restore founds one cluster");
+    }
+
+    /** Returns whether one of the two cases has occurred for which the manual advises to begin again. */
+    private boolean mustRestoreAgain(boolean isNodeMissing) {
+        boolean followsEarlierRestore = cluster.kind == Kind.RESTORED
+                && cluster.nodes().stream()
+                        .anyMatch(node -> node.plan().lineage().isForced());
+        return followsEarlierRestore || (isNodeMissing && cluster.reached.contains("restart of a founder"));
     }
 
     /** Returns whether one node leads and these machines are ready, at the latest after 20 s. */
