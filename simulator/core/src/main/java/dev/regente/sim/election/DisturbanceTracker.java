@@ -8,6 +8,8 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.Scenario;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -18,7 +20,11 @@ import java.util.TreeSet;
  * event before they do.
  */
 final class DisturbanceTracker implements Checker {
+    final LateMessages lateMessages;
+
+    /** Whether any delay makes a node unhealthy, as up to release 0.9; otherwise the run's judge decides. */
     private final boolean legacy;
+
     private final Set<NodeId> slow = new TreeSet<>();
     private final Set<NodeId> wiped = new TreeSet<>();
     private long count;
@@ -26,13 +32,14 @@ final class DisturbanceTracker implements Checker {
     private long highestFloor;
     private boolean hasSeenSlowNode;
 
-    /** @param legacy whether any delay makes a node unhealthy, as up to release 0.9; otherwise the run's judge decides */
-    DisturbanceTracker(boolean legacy) {
-        this.legacy = legacy;
+    DisturbanceTracker(Scenario scenario) {
+        this.legacy = LibrarySettings.predatesRelease010(scenario.cluster());
+        this.lateMessages = new LateMessages(scenario);
     }
 
     @Override
     public void after(Occurrence occurrence, World world) {
+        lateMessages.after(occurrence, world);
         switch (occurrence.kind()) {
             case CRASHED, PAUSED, RESUMED, NETWORK -> recordDisturbance(world.now());
             case STARTED -> {

@@ -148,7 +148,7 @@ final class ElectionLibrarySystemRun implements SystemRun {
             return List.of();
         }
         boolean leased = safety == SafetyLevel.LEASED;
-        DisturbanceTracker disturbances = new DisturbanceTracker(LibrarySettings.predatesRelease010(cluster));
+        DisturbanceTracker disturbances = new DisturbanceTracker(scenario);
         long bound = ElectionSystem.agreementBoundNanos(scenario);
         if (hasRegister) {
             return List.of(
@@ -165,8 +165,8 @@ final class ElectionLibrarySystemRun implements SystemRun {
                 new ElectionChecks(leased),
                 disableOnMembershipChange(new LeaderWithinBoundCheck(disturbances, bound)),
                 disableOnMembershipChange(new FollowedWithinBoundCheck(disturbances, bound)),
-                disableOnMembershipChange(new StabilityChecks(
-                        disturbances, grace, bound, messagesArriveInTime(), leased, new LateMessages(scenario))));
+                disableOnMembershipChange(
+                        new StabilityChecks(disturbances, grace, bound, messagesArriveInTime(), leased)));
     }
 
     /**

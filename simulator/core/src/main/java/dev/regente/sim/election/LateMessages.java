@@ -1,51 +1,68 @@
 package dev.regente.sim.election;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Latency;
 import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.stream.Stream;
 
-/** Remembers the latest messages that the network delayed, because a few of them in a row can end a lease. */
-final class LateMessages {
+/**
+ * Remembers the latest messages that an unreliable network has lost or delayed on a working link. Guarantee L1 assumes
+ * that messages arrive in time, so a series of them can end a lease or prolong an election through no fault of the nodes.
+ */
+final class LateMessages implements Checker {
+    private static final int MOST_REMEMBERED = 1_000;
+
     private record Late(long sentNanos, NodeId from, NodeId to) {}
 
     private final Deque<Late> recent = new ArrayDeque<>();
-    private final long windowNanos;
-    /** How many rounds of heartbeats can be acknowledged before the shortest lease ends. */
-    private final long roundsPerLease;
+    private final Scenario scenario;
+    private final boolean isIgnored;
 
     LateMessages(Scenario scenario) {
-        Scenario.Cluster cluster = scenario.cluster();
-        long lease = scenario.times().limitedBy(cluster.restartLeaseNanos(), 0).ownLeaseNanos();
-        long roundTrip = 2
-                * scenario.network().latencies().stream()
-                        .mapToLong(Latency::p99Nanos)
-                        .max()
-                        .orElse(0);
-        this.windowNanos = Math.max(cluster.leaseNanos(), cluster.restartLeaseNanos());
-        this.roundsPerLease = LibrarySettings.predatesRelease010(cluster)
-                ? Long.MAX_VALUE
-                : Math.max(1, (lease - roundTrip) / cluster.heartbeatNanos() - 1);
+        this.scenario = scenario;
+        this.isIgnored = LibrarySettings.predatesRelease010(scenario.cluster());
     }
 
-    void record(Occurrence occurrence) {
+    @Override
+    public void after(Occurrence occurrence, World world) {
         for (Occurrence.Sent sent : occurrence.sent()) {
-            if (sent.fate() == Occurrence.Fate.STRAGGLES) {
-                recent.removeIf(each -> occurrence.atNanos() - each.sentNanos() > windowNanos);
-                recent.add(new Late(occurrence.atNanos(), occurrence.node(), sent.to()));
+            if (!isIgnored && (sent.fate() == Occurrence.Fate.STRAGGLES || sent.fate() == Occurrence.Fate.LOST)) {
+                recent.add(new Late(world.now(), occurrence.node(), sent.to()));
+                if (recent.size() > MOST_REMEMBERED) {
+                    recent.remove();
+                }
             }
         }
     }
 
-    /** Returns whether enough messages from or to the leader were late to keep it from renewing its lease. */
+    /** Returns how much longer an election may take that began at the given time: one timeout for each such message. */
+    long computeDelaySince(long startNanos) {
+        return findSince(startNanos).count() * scenario.cluster().timeoutNanos();
+    }
+
+    /** Returns whether there were as many such messages from or to the leader as a lease has rounds of heartbeats. */
     boolean mayHaveEndedLease(NodeId leader, long nowNanos) {
-        return recent.stream()
-                        .filter(each -> nowNanos - each.sentNanos() <= windowNanos)
+        Scenario.Cluster cluster = scenario.cluster();
+        long shortestLease =
+                scenario.times().limitedBy(cluster.restartLeaseNanos(), 0).ownLeaseNanos();
+        long latency = scenario.network().latencies().stream()
+                .mapToLong(Latency::p99Nanos)
+                .max()
+                .orElse(0);
+        long rounds = Math.max(1, (shortestLease - 2 * latency) / cluster.heartbeatNanos() - 1);
+        return findSince(nowNanos - Math.max(cluster.leaseNanos(), cluster.restartLeaseNanos()))
                         .filter(each -> each.from().equals(leader) || each.to().equals(leader))
                         .count()
-                >= roundsPerLease;
+                >= rounds;
+    }
+
+    private Stream<Late> findSince(long nanos) {
+        return recent.stream().filter(each -> each.sentNanos() >= nanos);
     }
 }

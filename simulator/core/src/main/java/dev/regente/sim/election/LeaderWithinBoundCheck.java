@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * Checks the liveness property {@code leader-within-bound} (guarantee L1 in {@code docs/concepts/guarantees.md}): if an
  * eligible node has working two-way links with a majority, and nothing disturbs the cluster, some node becomes the
- * leader within {@code boundNanos}.
+ * leader within {@code boundNanos}, or later by what {@link LateMessages} may have cost.
  *
  * <p>The nodes outside that majority may stay cut off forever, in one direction or in both. In this the check differs
  * from the property {@code agreed-leader}, which applies only when all running nodes are connected.
@@ -38,9 +38,11 @@ public final class LeaderWithinBoundCheck implements Checker {
             return;
         }
         long now = world.now();
+        long since = Math.max(ledNanos, disturbances.lastDisturbanceNanos());
         if (ElectionChecks.isLeaderNow(node, world)) {
             ledNanos = now;
-        } else if (now - Math.max(ledNanos, disturbances.lastDisturbanceNanos()) > boundNanos) {
+        } else if (now - since > boundNanos
+                && now - since > boundNanos + disturbances.lateMessages.computeDelaySince(since)) {
             for (NodeId each : world.nodes()) {
                 if (disturbances.couldLead(each, world)) {
                     reported = !disturbances.mayExcuseTemporarily();

@@ -56,7 +56,6 @@ public final class StabilityChecks implements Checker {
     private final long boundNanos;
     private final boolean timely;
     private final boolean leased;
-    private final LateMessages late;
 
     /**
      * Maps a node and one of its peers to the last time at which the peer was able to answer that node. The value is
@@ -84,14 +83,7 @@ public final class StabilityChecks implements Checker {
      * @param timely whether messages arrive within the configured times; if not, elections may fail for no reason, and
      *     only {@code no-votes-when-cut-off} is checked
      */
-    StabilityChecks(
-            DisturbanceTracker disturbances,
-            long graceNanos,
-            long boundNanos,
-            boolean timely,
-            boolean leased,
-            LateMessages late) {
-        this.late = late;
+    StabilityChecks(DisturbanceTracker disturbances, long graceNanos, long boundNanos, boolean timely, boolean leased) {
         this.disturbances = disturbances;
         this.graceNanos = graceNanos;
         this.boundNanos = boundNanos;
@@ -130,7 +122,6 @@ public final class StabilityChecks implements Checker {
                 || !(world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel)) {
             return;
         }
-        late.record(occurrence);
         checkTerm(node, kernel.termRecord().promisedTerm(), world);
         if (occurrence.event() instanceof Event.Received<?> received
                 && received.message() instanceof ElectionMessage message
@@ -232,7 +223,8 @@ public final class StabilityChecks implements Checker {
                 && leased
                 && revoked.reason() != Reason.HANDED_OFF
                 && world.now() - disturbances.lastDisturbanceNanos() > boundNanos
-                && !(revoked.reason() == Reason.QUORUM_LOST && late.mayHaveEndedLease(node, world.now()))) {
+                && !(revoked.reason() == Reason.QUORUM_LOST
+                        && disturbances.lateMessages.mayHaveEndedLease(node, world.now()))) {
             world.violation(
                     PropertyType.UNDISTURBED_LEAD.key(), node, "lost " + revoked.token() + ": " + revoked.reason());
         }

@@ -43,7 +43,7 @@ class BackOffTest {
                 .until(MINUTE);
         SystemRun opened = new ElectionSystem(removed).open(scenario);
         Simulation simulation = new Simulation(scenario.conditions(), opened.program(), Choices.seeded(seed));
-        DisturbanceTracker disturbances = new DisturbanceTracker();
+        DisturbanceTracker disturbances = new DisturbanceTracker(scenario);
         StabilityChecks stability = new StabilityChecks(disturbances, MINUTE, MINUTE, false, false);
         ElectionAsk stepDown = new ElectionAsk.StepDown(2 * MINUTE, "alone");
         simulation.at(5 * MS, s -> s.ask(NodeId.of(1), ElectionProgram.PART, stepDown));
