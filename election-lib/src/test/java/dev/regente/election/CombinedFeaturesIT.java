@@ -1,0 +1,141 @@
+package dev.regente.election;
+
+import static dev.regente.election.AwaitElection.awaitState;
+import static dev.regente.election.AwaitElection.awaitVoters;
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.members.AutomaticMemberChanges;
+import dev.regente.election.runtime.CapturedLog;
+import dev.regente.election.tcp.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A change of members meets a long lease or a restored disk, over real sockets and disks. */
+class CombinedFeaturesIT {
+    private static final Duration LONGER_THAN_THE_TEST = Duration.ofHours(1);
+
+    @TempDir
+    Path directory;
+
+    private final Map<Integer, Election> running = new TreeMap<>();
+    private List<String> peers;
+
+    @BeforeEach
+    void chooseAddresses() throws IOException {
+        peers = List.of(LoopbackPorts.peers(3).split(","));
+    }
+
+    @AfterEach
+    void closeAll() {
+        running.values().forEach(Election::close);
+    }
+
+    /** Returns a node whose peers are the nodes from 1 to {@code lastPeer}. */
+    private ElectionBuilder node(int id, int lastPeer) {
+        return Election.builder("combined")
+                .node(id)
+                .peers(String.join(",", peers.subList(0, lastPeer)))
+                .withoutWarmUp()
+                .data(directory.resolve("n" + id));
+    }
+
+    private Election start(ElectionBuilder node) throws ElectionStartException {
+        Election election = node.build().start();
+        running.put(election.config().self().number(), election);
+        return election;
+    }
+
+    private void stop(int... ids) {
+        IntStream.of(ids).forEach(id -> running.remove(id).close());
+    }
+
+    private static long countVoters(Election election) throws Exception {
+        return election.members().list().stream()
+                .filter(member -> member.role() == Role.VOTER)
+                .count();
+    }
+
+    /** With a vote for node 3, nodes 2 and 3 could elect a leader after their ten minutes, while node 1 leads for an hour. */
+    @Test
+    void thirdVoterWaitsWhileTheLeaseRestsOnTheFirstAlone() throws Exception {
+        Duration shorter = Duration.ofMinutes(10);
+        Election first = start(node(1, 1).lease(LONGER_THAN_THE_TEST));
+        awaitState(first, Election::isLeader);
+        Election second = start(node(2, 2).lease(shorter).joinIfRunning());
+        awaitVoters(List.of(first, second));
+        await(() -> countVoters(first) == 2);
+
+        try (CapturedLog log = new CapturedLog(AutomaticMemberChanges.class, "LOG")) {
+            start(node(3, 3).lease(shorter).joinIfRunning());
+            await(() -> log.has("must first grant what remains of the leader's lease") || countVoters(first) == 3);
+        }
+        assertThat(countVoters(first)).isEqualTo(2);
+        assertThat(first.lead().orElseThrow().remaining()).isGreaterThan(shorter);
+
+        first.handOff(2).get();
+        await(() -> countVoters(second) == 3);
+    }
+
+    @Test
+    void restoredVoterRepeatsNoTokenOfAListThatItsOnlyPeerHasMissed() throws Exception {
+        // The long timeout lets node 2 lead on for a while without node 1.
+        start(node(1, 2).safety(Safety.TOKENS).timeout(LONGER_THAN_THE_TEST).priority(ElectionBuilder.NEVER));
+        Election second = start(node(2, 2).safety(Safety.TOKENS).timeout(LONGER_THAN_THE_TEST));
+        awaitVoters(List.copyOf(running.values()));
+        Path backup = copy(directory.resolve("n2"), directory.resolve("backup"));
+        addThirdVoterWithoutTheFirst(second);
+        stop(2, 3);
+        start(node(2, 2).safety(Safety.TOKENS));
+        start(node(3, 3).safety(Safety.TOKENS));
+        long forgotten = awaitToken();
+        stop(2, 3);
+
+        Files.move(directory.resolve("n2"), directory.resolve("lost"));
+        copy(backup, directory.resolve("n2"));
+        start(node(1, 2).safety(Safety.TOKENS));
+        start(node(2, 2).safety(Safety.TOKENS));
+
+        assertThat(awaitToken()).isGreaterThan(forgotten);
+    }
+
+    private void addThirdVoterWithoutTheFirst(Election leader) throws Exception {
+        String address = peers.get(2).substring("3=".length());
+        leader.members().add(3, address + "/observer", step -> {});
+        stop(1);
+        start(node(3, 2).peers(peers.get(2) + "/observer").safety(Safety.TOKENS).timeout(LONGER_THAN_THE_TEST));
+        leader.members().add(3, address, step -> {});
+    }
+
+    private long awaitToken() {
+        long[] token = {0};
+        await(
+                () -> {
+                    running.values().forEach(each -> each.lead().ifPresent(lead -> token[0] = lead.token()));
+                    return token[0] > 0;
+                },
+                () -> running.values().stream().map(Election::explain).toList());
+        return token[0];
+    }
+
+    private static Path copy(Path from, Path to) throws IOException {
+        Files.createDirectory(to);
+        try (Stream<Path> files = Files.list(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(file.getFileName()));
+            }
+        }
+        return to;
+    }
+}
