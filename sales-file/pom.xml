@@ -36,4 +36,23 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- see the parent -->
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!regente.lean</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <!-- gives the properties a new seed in the long sweeps -->
+          <groupId>dev.regente</groupId>
+          <artifactId>test-support</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

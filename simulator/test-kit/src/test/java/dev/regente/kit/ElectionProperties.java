@@ -1,14 +1,54 @@
 package dev.regente.kit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sim.scenario.Scenario;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.Statistics;
 
-/** Under random faults, the election keeps its promises at every step, and elects a leader after the last fault. */
+/**
+ * Under random faults, the election keeps its promises at every step, and elects a leader after the last fault. The promises are
+ * those of {@code docs/concepts/guarantees.md}. {@code mvn verify} uses the seeds below, and {@code .ci/sweeps} a new one.
+ */
 class ElectionProperties {
+
+    /** What never happens. Only a stated exception for lost and restored disks excuses a failure. */
+    static final List<String> SAFETY = List.of(
+            "one-leader-per-term", // S1: each token has one holder
+            "tokens-only-grow", // S1: a later leader has a larger token
+            "one-leader-at-a-time", // S2, at the level leased
+            "paired-notices", // Elected and Revoked alternate
+            "ended-lead-stays-ended", // an expired lease is never extended
+            "acks-only-grow", // no voter returns to an older leader
+            "own-record", // a node uses no other node's disk
+            "vote-is-durable", // a vote is on disk before it is sent
+            "one-vote-per-term", // whatever happens to the voter's disk
+            "lease-is-respected", // a voter supports nobody else during a lease
+            "lost-disk-is-silent"); // an empty disk waits for an operator
+
+    /** What happens in the end, and what does not go on for ever. */
+    static final List<String> LIVENESS = List.of(
+            "leader-within-bound", // L1: a node that reaches a majority is elected
+            "agreed-leader", // L1: after the last fault, all nodes agree
+            "followed-within-bound", // nodes that reach the leader follow it
+            "one-leader-once-connected", // a stale disk stops when it meets the cluster
+            "warned-before-loss", // a leader hears that its lease is at risk
+            "undisturbed-lead", // without faults, a leadership lasts
+            "no-votes-when-cut-off", // a node without a majority raises no term
+            "terms-bounded", // terms grow with the faults, not with time
+            "leader-changes-bounded", // and so does the number of leaders
+            "no-endless-wait", // a node that may lead always has a timer
+            "new-lap-goes-on", // the ring forwards the lap of a restarted node
+            "messages-are-bounded", // no storm of messages
+            "answers-end"); // no two nodes answer each other for ever
 
     static final int TRIES = 300;
 
@@ -19,6 +59,8 @@ class ElectionProperties {
             .faults(FaultKind.values());
 
     static final FaultScenarios BULLY_AND_RING = SCENARIOS.sessions().leaseChanges();
+
+    private static final CheckedElection ELECTION = new CheckedElection(Set.of());
 
     @Provide
     Arbitrary<FaultScenario> bullyAndRing() {
@@ -39,30 +81,44 @@ class ElectionProperties {
                 usual.algorithm("database"));
     }
 
-    @Property(tries = 60, seed = "1")
-    void classicAlgorithmsAndLeaseStoresKeepTheirPromises(@ForAll("withoutVoters") FaultScenario scenario) {
-        scenario.check(new CheckedElection(Set.of()))
-                .cover(Observation.FAULT, 80)
-                .cover(Observation.LEADER_CHANGE, 40);
-    }
-
     @Property(tries = TRIES, seed = "1")
     void bullyAndRingKeepTheirPromises(@ForAll("bullyAndRing") FaultScenario scenario) {
-        scenario.check(new CheckedElection(Set.of()))
+        Excuses excuses = new Excuses();
+
+        scenario.check(new CheckedElection(Set.of(), () -> List.of(excuses)))
                 .cover(Observation.FAULT, 90)
                 .cover(Observation.LONG_PARTITION, 60)
                 .cover(Observation.LEADER_CRASH, 45)
                 .cover(Observation.LEADER_CHANGE, 65)
                 .cover(Observation.CRASH_DURING_WRITE, 15)
                 .cover(Observation.FAULT_DURING_ELECTION, 60);
+        Statistics.label("excused").collect(excuses.wereNeeded()).coverage(tries -> tries.check(true)
+                .percentage(share -> share <= 3));
+    }
+
+    @Property(tries = 60, seed = "1")
+    void classicAlgorithmsAndLeaseStoresKeepTheirPromises(@ForAll("withoutVoters") FaultScenario scenario) {
+        scenario.check(ELECTION).cover(Observation.FAULT, 80).cover(Observation.LEADER_CHANGE, 40);
     }
 
     @Property(tries = 30, seed = "1")
     void randomNominationKeepsThePromises(@ForAll("randomNomination") FaultScenario scenario) {
-        scenario.check(new CheckedElection(Set.of()))
+        scenario.check(ELECTION)
                 .cover(Observation.FAULT, 80)
                 .cover(Observation.LONG_PARTITION, 50)
                 .cover(Observation.LEADER_CRASH, 30)
                 .cover(Observation.LEADER_CHANGE, 50);
+    }
+
+    @Example
+    void theListsNameExactlyWhatIsChecked() {
+        var run = ELECTION.open(Scenario.of("three voters", "election"));
+        Stream<String> checked = Stream.concat(
+                run.claims().orElseThrow().keySet().stream(),
+                run.checkers().stream().flatMap(checker -> checker.checkedProperties().stream()));
+
+        assertThat(checked.distinct())
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(SAFETY.stream(), LIVENESS.stream()).toList());
     }
 }

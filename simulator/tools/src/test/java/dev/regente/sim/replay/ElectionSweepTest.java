@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The properties of {@link ElectionProperties} over consecutive seeds, for each algorithm, level and size of the cluster.
- * Repeated runs must be identical.
+ * The guarantees hold under the faults that {@code sim sweep} draws, for each algorithm and level, and for up to nine nodes. Repeated
+ * runs must be identical. The test kit's {@code ElectionProperties} has better aimed faults, and more checks.
  */
 @Tag("slow")
 class ElectionSweepTest {

@@ -1,0 +1,23 @@
+package dev.regente.kit;
+
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.World;
+
+/** Notes whether a run broke a promise of safety after one of the stated exceptions had occurred in it. */
+final class Excuses implements Checker {
+    private Simulation simulation;
+
+    @Override
+    public void after(Occurrence occurrence, World world) {
+        simulation = (Simulation) world;
+    }
+
+    boolean wereNeeded() {
+        return simulation != null
+                && simulation.findings().stream()
+                        .anyMatch(finding -> ElectionProperties.SAFETY.contains(finding.property())
+                                && finding.detail().contains("outside the assumptions"));
+    }
+}

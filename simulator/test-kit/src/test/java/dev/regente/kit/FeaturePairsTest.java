@@ -1,0 +1,89 @@
+package dev.regente.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.protocol.Rule;
+import dev.regente.support.Seeds;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The promises of {@link ElectionProperties} hold for each pair of features, in runs in which both really act. */
+@Tag("slow")
+class FeaturePairsTest {
+    private static final Set<Set<Feature>> ONCE_DEFECTIVE = Set.of(
+            Set.of(Feature.MEMBER_CHANGE, Feature.LEASE_CHANGE), Set.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK));
+
+    private record Run(FeatureUse use, boolean isExcused) {}
+
+    static List<Set<Feature>> pairs() {
+        List<Set<Feature>> pairs = new ArrayList<>();
+        for (Feature one : Feature.values()) {
+            for (Feature other : List.of(Feature.values()).subList(0, one.ordinal())) {
+                pairs.add(EnumSet.of(one, other));
+            }
+        }
+        return pairs;
+    }
+
+    private static int[] seedsOf(Set<Feature> pair) {
+        return Seeds.of(20, ONCE_DEFECTIVE.contains(pair) ? 10_000 : 500);
+    }
+
+    @ParameterizedTest
+    @MethodSource("pairs")
+    void promisesHold(Set<Feature> pair) {
+        List<Run> runs = IntStream.of(seedsOf(pair))
+                .parallel()
+                .mapToObj(seed -> check(pair, seed))
+                .toList();
+
+        long acted =
+                runs.stream().filter(run -> run.use().acted.containsAll(pair)).count();
+        long excused = runs.stream().filter(Run::isExcused).count();
+        System.out.println(
+                pair + ": both acted in " + acted + " of " + runs.size() + " runs; " + excused + " are excused");
+        assertThat(100 * acted / runs.size()).as("both acted, in percent").isGreaterThanOrEqualTo(15);
+        // With changing members, the lost or restored disk is often that of a single voter.
+        assertThat(100 * excused / runs.size())
+                .as("excused, in percent")
+                .isLessThanOrEqualTo(pair.contains(Feature.MEMBER_CHANGE) ? 15 : 5);
+        if (pair.contains(Feature.MEMBER_CHANGE)) {
+            assertThat(runs.stream().flatMap(run -> run.use().voterCounts.stream()))
+                    .contains(1, 2, 3);
+        }
+    }
+
+    /** In every other run, an operator replaces a lost disk. */
+    private static Run check(Set<Feature> pair, int seed) {
+        FaultScenario scenario = Feature.draw(pair, seed);
+        FeatureUse use = new FeatureUse(scenario.cluster());
+        Excuses excuses = new Excuses();
+        scenario.check(new CheckedElection(
+                Set.of(), () -> seed % 2 == 0 ? List.of(use, excuses, new DiskReplacer()) : List.of(use, excuses)));
+        return new Run(use, excuses.wereNeeded());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LEASE_CHANGE, LEASE_GRANTED_BEFORE_CHANGE, one-leader-at-a-time",
+        "RESTORED_DISK, ABOVE_TERMS_OF_OTHER_LISTS, one-leader-per-term"
+    })
+    @EnabledIfSystemProperty(named = "regente.long", matches = "true")
+    void changingMembersBreakAGuaranteeWithoutTheRule(Feature feature, Rule removed, String guarantee) {
+        Set<Feature> pair = EnumSet.of(Feature.MEMBER_CHANGE, feature);
+
+        boolean isFound = IntStream.of(seedsOf(pair))
+                .mapToObj(seed -> Feature.draw(pair, seed).run(new CheckedElection(Set.of(removed))))
+                .anyMatch(run -> run.outcome().firstFailure().startsWith(guarantee));
+
+        assertThat(isFound).isTrue();
+    }
+}

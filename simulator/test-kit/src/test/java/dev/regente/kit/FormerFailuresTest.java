@@ -1,0 +1,59 @@
+package dev.regente.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.regente.election.protocol.Rule;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Seeds with which the property of Bully and Ring has found a defect, or has raised a false alarm. */
+@Tag("slow")
+class FormerFailuresTest {
+
+    private static FaultScenario draw(long seed) {
+        return ElectionProperties.BULLY_AND_RING.draw(seed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "700012799, LEASE_GRANTED_BEFORE_CHANGE, one-leader-at-a-time",
+        "700013900, ABOVE_TERMS_OF_OTHER_LISTS, tokens-only-grow",
+        "700036204, NOTICE_ONLY_FOR_KNOWN_DISK, lost-disk-is-silent",
+        "930023091, NO_GREETING_AFTER_REFUSAL, answers-end"
+    })
+    void defectShowsOnlyWithoutItsRule(long seed, Rule removed, String check) {
+        draw(seed).check(new CheckedElection(Set.of()));
+
+        assertThat(draw(seed)
+                        .run(new CheckedElection(Set.of(removed)))
+                        .outcome()
+                        .firstFailure())
+                .startsWith(check);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            longs = {
+                700032660, // a lost disk and a late starter form a cluster
+                700040251, // a vote for a successor that has never stored the term
+                700052063, // four late renewals of a lease in a row
+                602510581 // an election on a network that loses or delays every seventh message
+            })
+    void falseAlarmIsGone(long seed) {
+        draw(seed).check(new CheckedElection(Set.of()));
+    }
+
+    /** The shrinker tries scenarios with fewer nodes, which the election refuses if they still name the others. */
+    @Test
+    void failureShrinks() {
+        assertThatThrownBy(() -> draw(700013900).check(new CheckedElection(Set.of(Rule.ABOVE_TERMS_OF_OTHER_LISTS))))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("tokens-only-grow")
+                .hasMessageContaining("replay the shrunk one");
+    }
+}
