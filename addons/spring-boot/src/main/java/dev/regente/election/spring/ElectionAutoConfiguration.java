@@ -88,7 +88,7 @@ public class ElectionAutoConfiguration {
                         components.wakeWatcher();
                     }
                     if (work != null) {
-                        work.warnOfUnscheduledJobs();
+                        work.warnOfUnscheduledJobs(work.mainGroup());
                     }
                     if (stepsDown) {
                         listenerFailures.callListeners(lead, () -> events.publishElected(lead));

@@ -114,6 +114,20 @@ class UnfitLeaderIT {
         }
     }
 
+    static class Newsletter {
+        @Scheduled(fixedDelayString = "P1D")
+        @LeaderOnly(group = "mail")
+        public void send() {}
+    }
+
+    @Test
+    void leaderOfAGroupNamesTheJobsThatItDoesNotSchedule() {
+        try (CapturedLog log = new CapturedLog()) {
+            start(SwitchedOff.class, Newsletter.class, Scheduling.class);
+            await(() -> log.text().contains("[SwitchedOff.mail] now run nowhere"));
+        }
+    }
+
     static class SlowClose {
         final CompletableFuture<Void> begun = new CompletableFuture<>();
         final Semaphore mayEnd = new Semaphore(0);

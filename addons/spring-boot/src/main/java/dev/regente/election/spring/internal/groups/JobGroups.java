@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ public final class JobGroups {
     private final Map<String, Election> elections = new ConcurrentSkipListMap<>();
 
     private boolean running;
+    private Consumer<JobGroup> onElected = group -> {};
     private boolean hasNoStore;
     private @Nullable ElectionNode node;
     /** The balancer, or null until the groups' election node has started. */
@@ -95,7 +97,9 @@ public final class JobGroups {
         return node;
     }
 
-    public synchronized void start() {
+    /** Joins the elections of the groups. {@code onElected} is called whenever this instance wins one of them. */
+    public synchronized void start(Consumer<JobGroup> onElected) {
+        this.onElected = onElected;
         running = true;
         groups.forEach(this::joinElection);
     }
@@ -113,7 +117,8 @@ public final class JobGroups {
             balancer = new GroupBalancer(node.config(), stores.get(), main, factories.get()::wasEligible);
         }
         group.runningWork().resume();
-        Election election = node.election(name).open();
+        Election election =
+                node.election(name).onElected(lead -> onElected.accept(group)).open();
         election.control().waitFor(group);
         elections.put(name, election);
         balancer.add(election, group);

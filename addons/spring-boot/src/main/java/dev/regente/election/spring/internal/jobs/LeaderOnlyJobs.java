@@ -411,7 +411,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     @Override
     public void start() {
         mainGroup().runningWork().resume();
-        groups.start();
+        groups.start(this::warnOfUnscheduledJobs);
         running = true;
     }
 
@@ -429,16 +429,16 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         running = false;
     }
 
-    /** Warns of the jobs that this instance leads but does not schedule. Called when it is elected. */
-    public void warnOfUnscheduledJobs() {
+    /** Warns of the jobs that this instance leads but does not schedule. Called when it is elected in the group. */
+    public void warnOfUnscheduledJobs(JobGroup group) {
         List<String> names = methods.stream()
-                .filter(method -> !method.isScheduled() && findGroup(method) == mainGroup())
+                .filter(method -> !method.isScheduled() && findGroup(method) == group)
                 .map(LeaderOnlyMethod::name)
                 .toList();
         if (!names.isEmpty()) {
             LOG.warn(
                     "{} now run nowhere, because this instance is the leader and their scheduling is switched off"
-                            + " here. If other instances should run them, put them in a group, as in"
+                            + " here. If other instances should run them, put them in a group of their own, as in"
                             + " @LeaderOnly(group = \"jobs\"): only instances that schedule its jobs can lead a group",
                     names);
         }
