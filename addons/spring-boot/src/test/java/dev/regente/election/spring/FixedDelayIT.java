@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,17 +79,24 @@ class FixedDelayIT {
         }
     }
 
-    /** Keeps the futures of the starter's polling tasks. */
+    /** Watches the starter's polling tasks. It makes no call for a cron expression, so only a poll can run such a job. */
     @SuppressWarnings("serial")
     static class Scheduler extends ThreadPoolTaskScheduler {
         final List<ScheduledFuture<?>> polls = new CopyOnWriteArrayList<>();
+        final Semaphore endedPolls = new Semaphore(0);
 
         @Override
         public ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-            ScheduledFuture<?> future = super.schedule(task, trigger);
-            if (task.toString().startsWith("catch-up")) {
-                polls.add(future);
+            if (!task.toString().startsWith("catch-up")) {
+                return super.schedule(() -> {}, trigger);
             }
+            ScheduledFuture<?> future = super.schedule(
+                    () -> {
+                        task.run();
+                        endedPolls.release();
+                    },
+                    trigger);
+            polls.add(future);
             return future;
         }
 
@@ -118,9 +126,17 @@ class FixedDelayIT {
     @EnableScheduling
     @Import(Scheduler.class)
     static class Report {
+        private final AtomicInteger runs = new AtomicInteger();
+
         @Scheduled(cron = "* * * * * *", zone = "UTC")
         @LeaderOnly
-        public void send() {}
+        public void send() {
+            runs.incrementAndGet();
+        }
+
+        public int runs() {
+            return runs.get();
+        }
     }
 
     private static ScheduledTask findTask(ApplicationContext context, String method) {
@@ -150,6 +166,21 @@ class FixedDelayIT {
         }
     }
 
+    @Test
+    void applicationMayRunSpringsTaskItselfAfterTheFirstRun() throws Exception {
+        FakeElection election = FakeElection.withoutLeader();
+        try (var context = TestContext.start(election, Poller.class)) {
+            Scheduler scheduler = context.getBean(Scheduler.class);
+            assertThat(scheduler.hasStoppedPolling()).isFalse();
+            election.lead(1);
+            // The poll stops a second after the first run.
+            await(scheduler::hasStoppedPolling);
+
+            findTask(context, "poll").getTask().getRunnable().run();
+            assertThat(context.getBean(Poller.class).ends()).hasSize(2);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void cancelledMethodGetsNoFirstRun(boolean usesPostProcessor) throws Exception {
@@ -174,10 +205,24 @@ class FixedDelayIT {
     }
 
     @Test
-    void cancelledJobIsNotCaughtUp(@TempDir Path slots) {
+    void cancelledJobIsNotCaughtUpUntilItIsScheduledAgain(@TempDir Path slots) throws Exception {
         try (var context = TestContext.start(FakeElection.leading(), Report.class, "regente.slots", slots.toString())) {
-            findTask(context, "send").cancel(false);
-            await(context.getBean(Scheduler.class)::hasStoppedPolling);
+            var processor = context.getBean(ScheduledAnnotationBeanPostProcessor.class);
+            Scheduler scheduler = context.getBean(Scheduler.class);
+            Report report = context.getBean(Report.class);
+            int before = scheduler
+                    .submit(() -> {
+                        processor.postProcessBeforeDestruction(report, "report");
+                        scheduler.endedPolls.drainPermits();
+                        return report.runs();
+                    })
+                    .get();
+            await(() -> scheduler.endedPolls.availablePermits() >= 2 || scheduler.hasStoppedPolling());
+            assertThat(scheduler.hasStoppedPolling()).isFalse();
+            assertThat(report.runs()).isEqualTo(before);
+
+            processor.postProcessAfterInitialization(report, "report");
+            await(() -> report.runs() > before);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.regente.election.spring.internal.jobs;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Leadership;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class ExtraRuns {
     /** The pause after an attempt that has run nothing, because an unreadable lock logs a warning each time. */
     private static final long RETRY_NANOS = Duration.ofSeconds(5).toNanos();
+    /**
+     * How long after an extra run a call may still come from the schedule that has been moved. A later call is let
+     * through, because the application may run or reschedule Spring's task itself.
+     */
+    private static final long STALE_CALL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Duration delay;
-    private final boolean isOnlySchedule;
     private final LongSupplier clock;
     private boolean wasCalled;
     /** Whether the method has run here, or another leader has had a whole delay to run it. */
@@ -33,16 +38,14 @@ final class ExtraRuns {
     /** When the last extra run ended, or null. */
     private @Nullable Long endNanos;
 
-    /** @param isOnlySchedule false if the method has other schedules too, whose calls may come at any time */
-    ExtraRuns(Duration delay, boolean isOnlySchedule, LongSupplier clock) {
+    ExtraRuns(Duration delay, LongSupplier clock) {
         this.delay = delay;
-        this.isOnlySchedule = isOnlySchedule;
         this.clock = clock;
     }
 
     /** Begins a call by the scheduler. Returns false if it must be dropped, because an extra run has replaced it. */
     synchronized boolean tryBeginSchedulerCall() {
-        if (runner != Thread.currentThread() && (runner != null || isWithinDelay())) {
+        if (runner != Thread.currentThread() && (runner != null || mayBeStaleCall())) {
             return false;
         }
         wasCalled = true;
@@ -50,10 +53,9 @@ final class ExtraRuns {
         return true;
     }
 
-    private boolean isWithinDelay() {
-        return isOnlySchedule
-                && endNanos != null
-                && Duration.ofNanos(clock.getAsLong() - endNanos).compareTo(delay) < 0;
+    private boolean mayBeStaleCall() {
+        return endNanos != null
+                && clock.getAsLong() - endNanos < Math.min(STALE_CALL_NANOS, TimeUnit.NANOSECONDS.convert(delay));
     }
 
     synchronized void endSchedulerCall() {

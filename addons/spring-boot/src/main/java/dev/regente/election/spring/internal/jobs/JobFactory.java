@@ -83,11 +83,7 @@ public final class JobFactory {
             setSilenceLimit(method, method.longRuns()::setLimit);
             schedule.repeatDelays().stream()
                     .min(Duration::compareTo)
-                    .map(delay -> new ExtraRuns(
-                            delay,
-                            schedule.slots().isEmpty()
-                                    && schedule.repeatDelays().size() == 1,
-                            System::nanoTime))
+                    .map(delay -> new ExtraRuns(delay, System::nanoTime))
                     .ifPresent(method::setExtraRuns);
             if (method.annotation().exactlyOnce() && schedule.hasOtherSchedules()) {
                 throw ExactlyOnceJobFactory.createNoFixedScheduleException(method.name());

@@ -194,11 +194,13 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     private void poll(LeaderOnlyMethod method, SpringTasks tasks) {
         ExtraRuns extraRuns = method.extraRuns();
-        if (tasks.areCancelled() || (extraRuns != null && extraRuns.isSettled() && method.exclusiveCalls() == null)) {
+        boolean isCancelled = tasks.areCancelled();
+        // A cancelled method with slots or a lock keeps its poll, because the application may schedule it again.
+        if (extraRuns != null && method.exclusiveCalls() == null && (isCancelled || extraRuns.isSettled())) {
             method.cancelCatchUpTask(false);
-        } else if (method.job() != null) {
+        } else if (!isCancelled && method.job() != null) {
             catchUp(method);
-        } else {
+        } else if (!isCancelled) {
             retrySkippedCall(method, tasks);
         }
     }

@@ -34,10 +34,13 @@ final class SpringTasks {
         this.allTasks = allTasks;
     }
 
-    /** Returns the tasks, which are empty until Spring has registered them. */
+    /** Returns the tasks, which are empty until Spring has registered them. New tasks replace cancelled ones. */
     List<ScheduledTask> find() {
-        if (tasks.isEmpty()) {
-            tasks = allTasks.get().filter(this::callsMethod).toList();
+        if (tasks.stream().allMatch(SpringTasks::isCancelled)) {
+            List<ScheduledTask> found = allTasks.get().filter(this::callsMethod).toList();
+            if (!found.isEmpty()) {
+                tasks = found;
+            }
         }
         return tasks;
     }
@@ -59,9 +62,11 @@ final class SpringTasks {
     /** Returns whether the application has cancelled all tasks of the method. */
     boolean areCancelled() {
         List<ScheduledTask> own = find();
-        return !own.isEmpty()
-                && own.stream()
-                        .allMatch(task -> readField(task, FUTURE_FIELD) instanceof Future<?> it && it.isCancelled());
+        return !own.isEmpty() && own.stream().allMatch(SpringTasks::isCancelled);
+    }
+
+    private static boolean isCancelled(ScheduledTask task) {
+        return readField(task, FUTURE_FIELD) instanceof Future<?> future && future.isCancelled();
     }
 
     /** Moves the next call of each {@code fixedDelay} task to a whole delay from now. The task can still be cancelled. */

@@ -8,10 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each step takes an hour. "call" and "return" are those of the scheduler, and "dropped" is a call that is too early. */
+/** Each step takes 200 ms, and the delay is three steps. "call" and "return" are those of the scheduler, and "dropped" is a call that is too early. */
 class ExtraRunsTest {
     private long now;
-    private ExtraRuns first = new ExtraRuns(Duration.ofHours(3), true, () -> now);
+    private ExtraRuns first = new ExtraRuns(Duration.ofMillis(600), () -> now);
     private final FakeElection election = FakeElection.withoutLeader();
     private int runs;
     private int restarts;
@@ -33,7 +33,7 @@ class ExtraRunsTest {
         "call return lead dropped dropped dropped call run return call return, 1",
         "lead call run return call locked return dropped dropped dropped call return, 1",
         "call return lead wait wait wait call locked return dropped, 2",
-        "mixed call return lead call return, 1"
+        "daily call return lead dropped dropped dropped dropped dropped call return, 1"
     })
     void skippedMethodRunsOnceOnTheLeader(String steps, int expectedRuns) {
         for (String step : steps.split(" ", -1)) {
@@ -41,14 +41,14 @@ class ExtraRunsTest {
                 case "call" -> assertThat(first.tryBeginSchedulerCall()).isTrue();
                 case "dropped" -> assertThat(first.tryBeginSchedulerCall()).isFalse();
                 case "locked" -> needsRetry = true;
-                case "mixed" -> first = new ExtraRuns(Duration.ofHours(3), false, () -> now);
+                case "daily" -> first = new ExtraRuns(Duration.ofDays(1), () -> now);
                 case "return" -> first.endSchedulerCall();
                 case "run" -> first.markRun();
                 case "lead" -> election.lead(election.leadership().term() + 1);
                 case "follow" -> election.follow(2);
                 default -> assertThat(step).isEqualTo("wait");
             }
-            now += Duration.ofHours(1).toNanos();
+            now += Duration.ofMillis(200).toNanos();
             first.runIfDue(election, () -> needsRetry, this::run, () -> restarts++);
         }
         assertThat(runs).isEqualTo(expectedRuns).isEqualTo(restarts);
