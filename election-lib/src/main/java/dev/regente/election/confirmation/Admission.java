@@ -500,7 +500,9 @@ final class Admission {
         // Discard the answers received so far, because the other process may have voted after they were given.
         accepted.clear();
         alsoLost.clear();
-        forced &= !isRestoredFromCopy();
+        // Peers take each restart of a copy that has asked them before for a later copy. That must not cancel the force
+        // with which an operator ends the wait among two voters.
+        forced &= !isRestoredFromCopy() || (replacing && protectsWrites);
         replacing |= isRestoredFromCopy();
         if (replacing && node.hasVote()) {
             requestReplacement();

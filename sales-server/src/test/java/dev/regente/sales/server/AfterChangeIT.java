@@ -209,7 +209,7 @@ class AfterChangeIT {
     }
 
     @Test
-    void replacementOfOneOfTwoVotersWaitsUntilItIsForced() throws Exception {
+    void replacedOrRestoredOneOfTwoVotersWaitsUntilItIsForced() throws Exception {
         cluster.start(1, peers(1));
         cluster.start(2, peers(1, -2));
         add(1, 2);
@@ -220,6 +220,17 @@ class AfterChangeIT {
         try (Election replacing = cluster.startReplacement(2, peers(1, 2), false)) {
             assertWaitsAmongTwo(replacing, "any other node");
         }
+        startSecondAndForceIt();
+        cluster.record("after-the-replacement");
+        stop(2);
+
+        replaceData(2, copyData(2));
+        startSecondAndForceIt();
+        cluster.record("after-the-restore");
+        awaitSales(3, 1, 2);
+    }
+
+    private void startSecondAndForceIt() throws Exception {
         cluster.start(2, peers(1, 2));
         assertWaitsAmongTwo(cluster.node(2).election(), "any other node");
         stop(2);
@@ -227,8 +238,6 @@ class AfterChangeIT {
             await("replaced", () -> forced.votingState().kind() == VotingState.Kind.VOTING);
         }
         cluster.start(2, peers(1, 2));
-        cluster.record("afterwards");
-        awaitSales(2, 1, 2);
     }
 
     @Test
