@@ -233,6 +233,9 @@ final class FaultScheduler implements Checker {
     @Override
     public void after(Occurrence o, World world) {
         effects.after(o);
+        if (o.kind() == Occurrence.Kind.STARTED || o.kind() == Occurrence.Kind.NETWORK) {
+            messages.checkAwaitedLinks();
+        }
         for (int i = 0; i < conditional.size(); i++) {
             scheduleIfConditionMet(conditional.get(i), o.node(), world);
         }

@@ -10,7 +10,9 @@ import dev.regente.sim.scenario.MessagePattern;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.SpellingSuggestions;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -65,9 +67,13 @@ final class MessageFaultInterceptor implements Interceptor {
         }
     }
 
+    /** A link on which a fault has held or delayed a message that can arrive only after a repair or restart. */
+    private record AwaitedLink(ActiveFault fault, NodeId from, NodeId to) {}
+
     private final Simulation simulation;
     private final Consumer<FaultEffect> onFirstHit;
     private final List<ActiveFault> rules = new ArrayList<>();
+    private final Set<AwaitedLink> awaitedLinks = new LinkedHashSet<>();
     /** Whether only the first fault applies to a message, as up to release 0.8. */
     private final boolean legacy;
 
@@ -104,7 +110,7 @@ final class MessageFaultInterceptor implements Interceptor {
             if (rule.verdict.equals(worst) || (travels && rule.verdict.action() == Action.DELAY)) {
                 delayNanos += rule.verdict.nanos();
                 lastHitNanos = simulation.now();
-                rule.hasMattered = rule.hasMattered || predatesRelease010 || matters(rule.verdict.action(), from, to);
+                checkWhetherHitMatters(rule, from, to);
                 if (!rule.hasHit) {
                     rule.hasHit = true;
                     onFirstHit.accept(rule);
@@ -115,11 +121,26 @@ final class MessageFaultInterceptor implements Interceptor {
     }
 
     /** A held message may outlast a cut or a crash, and a delayed one a crash. At time 0, nodes are still starting. */
-    private boolean matters(Action action, NodeId from, NodeId to) {
-        return action == Action.HOLD
-                || (simulation.hasLink(from, to)
-                        && simulation.passes(from, to)
-                        && (action == Action.DELAY || simulation.isUp(to) || simulation.now() == 0));
+    private void checkWhetherHitMatters(ActiveFault rule, NodeId from, NodeId to) {
+        Action action = rule.verdict.action();
+        if (rule.hasMattered
+                || predatesRelease010
+                || (isOpen(from, to) && (simulation.isUp(to) || simulation.now() == 0))) {
+            rule.hasMattered = true;
+        } else if (action == Action.HOLD || (action == Action.DELAY && isOpen(from, to))) {
+            awaitedLinks.add(new AwaitedLink(rule, from, to));
+        }
+    }
+
+    private boolean isOpen(NodeId from, NodeId to) {
+        return simulation.hasLink(from, to) && simulation.passes(from, to);
+    }
+
+    /** Must be called after each restart and each change of the network. */
+    void checkAwaitedLinks() {
+        for (AwaitedLink link : awaitedLinks) {
+            link.fault().hasMattered |= isOpen(link.from(), link.to()) && simulation.isUp(link.to());
+        }
     }
 
     /** Returns the time at which a fault has last affected a message. */

@@ -89,6 +89,11 @@ class CombinedFaultsTest {
             { at: 1s, cut: 3--1 }, { at: 2s, match: any 3->1, do: duplicate }          | lost anyway
             { at: 1s, cut: 3--1 }, { at: 2s, slow-link: 3->1, by: 1ms }                | lost anyway
             { at: 1s, crash: 1 }, { at: 2s, match: any 3->1, do: drop }                | lost anyway
+            { at: 1s, crash: 1 }, { at: 2s, slow-link: 3->1, by: 1s }                  | lost anyway
+            { at: 1s, crash: 1 }, { at: 2s, clog: 3->1, for: 1s }                      | lost anyway
+            { at: 1s, cut: 3--1 }, { at: 2s, match: any 3->1, do: hold }               | lost anyway
+            { at: 1s, crash: 1, for: 2s }, { at: 2s, slow-link: 3->1, by: 1s, for: 500ms } |
+            { at: 1s, cut: 3--1, for: 2s }, { at: 2s, match: any 3->1, do: hold, nth: 1, for: 1500ms } |
             { at: 1s, cut: 3--1, for: 2s }, { at: 2s, match: any 3->1, do: duplicate } |
             { when: not sent(ELECTON), crash: 1, for: 1s }                             | a negated moment
             """)
