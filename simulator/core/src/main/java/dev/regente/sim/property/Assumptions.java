@@ -9,6 +9,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Detector;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.EnumMap;
 import java.util.Map;
@@ -21,6 +22,9 @@ import java.util.function.ToLongFunction;
  * reason why it was broken.
  */
 public final class Assumptions implements Checker {
+    /** The share of its messages that a link may fail to deliver in time, and still work in the sense of guarantee L1. */
+    private static final int MAX_MISSING_PPM = 250_000;
+
     private final Map<Assumption, String> broken = new EnumMap<>(Assumption.class);
     private final boolean detectorMayErr;
     private final Scenario.Cluster cluster;
@@ -56,6 +60,11 @@ public final class Assumptions implements Checker {
         String tooSlow = explainTooSlow(0, 0);
         if (tooSlow != null) {
             markBroken(Assumption.ANSWERS_IN_TIME, tooSlow);
+        }
+        int latePpm = network.stragglerNanos() > cluster.timeoutNanos() ? network.stragglePpm() : 0;
+        if (network.lossPpm() + network.corruptPpm() + latePpm > MAX_MISSING_PPM
+                && !LibrarySettings.predatesRelease010(cluster)) {
+            markBroken(Assumption.ANSWERS_IN_TIME, "more than a quarter of the messages may be lost, damaged or late");
         }
         if (network.reorder() && !network.latencies().stream().allMatch(Latency::isConstant)) {
             markBroken(Assumption.FIFO, "messages may arrive out of order");

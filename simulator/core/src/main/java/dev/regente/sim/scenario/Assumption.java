@@ -34,8 +34,9 @@ public enum Assumption {
     SYNCHRONY,
     /**
      * At least 99% of the messages and disk writes are fast enough for a leader to be elected within the configured
-     * timeouts. Liveness guarantee L1 in {@code docs/concepts/guarantees.md} needs this assumption. A fault that
-     * slows a node or fails its disk breaks it only for a time, and only where that node is needed.
+     * timeouts, and at most a quarter of the messages are lost, damaged or unusually late. Liveness guarantee L1 in
+     * {@code docs/concepts/guarantees.md} needs this assumption. A fault that slows a node or fails its disk breaks it
+     * only for a time, and only where that node is needed.
      */
     ANSWERS_IN_TIME,
     /** No fault targets individual messages, holds back the messages of a link, or slows a link. */

@@ -3,6 +3,7 @@ package dev.regente.sim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.algorithm.AlgorithmCatalog;
+import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.scenario.Fault;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every algorithm runs under every fault: it may break what it does not promise, but it never throws or violates a claim. */
@@ -167,6 +169,31 @@ class FaultMatrixTest {
     private static ScenarioRun.Outcome run(int seed, String head, String first, String second) {
         return new ScenarioRun(ScenarioYaml.read("matrix", head + "faults: [" + first + ", " + second + "]"))
                 .run(Choices.seeded(seed), List.of(), 2 * MOST_EVENTS);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            loss: 70%                      | false
+            corrupt: 70%                   | false
+            straggle: 95%, straggler: 30s  | false
+            loss: 15%, corrupt: 15%        | false
+            loss: 25%                      | true
+            straggle: 95%, straggler: 10ms | true
+            """)
+    void livenessIsPromisedOnlyIfMostMessagesArrive(String network, boolean isPromised) {
+        Checker planted = (occurrence, world) -> {
+            if (world.now() > 11_000_000_000L) {
+                world.violation("agreed-leader", occurrence.node(), "planted");
+            }
+        };
+
+        ScenarioRun.Outcome outcome = new ScenarioRun(
+                        ScenarioYaml.read("matrix", "until: 12s\nnetwork: { " + network + " }"))
+                .run(Choices.seeded(1), List.of(planted));
+
+        assertThat(outcome.violations())
+                .extracting(Violation::detail)
+                .isEqualTo(isPromised ? List.of("planted") : List.of());
     }
 
     /** A clock that jumps makes a node start an election while another one is under way. */
