@@ -49,6 +49,7 @@ final class ServerProcesses implements Checker {
     }
 
     void start() {
+        simulation.announceSessions(ELECTION, ElectionAsk.Session::new);
         simulation.watch(this).at(POLL_NANOS, this::poll);
     }
 
