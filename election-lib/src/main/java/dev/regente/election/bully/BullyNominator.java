@@ -10,6 +10,7 @@ import dev.regente.election.protocol.ElectionMessage.Cannot;
 import dev.regente.election.protocol.ElectionMessage.Election;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.FailedNominees;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.PreVoteRound;
@@ -114,12 +115,10 @@ public final class BullyNominator implements Nominator {
      * Returns how long to wait for an {@link Alive} answer (OK) from the higher nodes. On slow links the time is
      * doubled, because a higher node first holds its own pre-vote, which takes another round trip. If this node gave up
      * earlier and campaigned, both nodes would ask for the same term, and could defeat each other again and again.
-     *
-     * <p>The time is not doubled if the setting {@code staggers} is off, so that simulations recorded with release
-     * 0.5.0 still replay.
      */
     private long computeAnswerTimeoutNanos() {
-        boolean allowsForPreVote = node.deadlines().isSlow() && node.settings().staggers();
+        boolean allowsForPreVote =
+                node.deadlines().isSlow() && !node.settings().has(LegacyBehaviour.SHORT_ANSWER_TIMEOUT);
         return (allowsForPreVote ? 2 : 1) * node.deadlines().answerTimeoutNanos();
     }
 

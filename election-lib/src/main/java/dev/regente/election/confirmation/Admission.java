@@ -625,7 +625,6 @@ final class Admission {
         forced = state.flag("forced", forced);
         longestLeaseNanos = state.number("longestLeaseNanos", longestLeaseNanos);
         state.byNode("accepted", "accepted", "term", accepted);
-        // This field is saved only if it is not empty, so that the hashes of recorded simulations do not change.
         if (state.optional("lostToo", !alsoLost.isEmpty())) {
             state.nodes("lostToo", alsoLost);
         } else {

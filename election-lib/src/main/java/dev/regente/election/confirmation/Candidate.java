@@ -6,6 +6,7 @@ import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionMessage.Release;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.Collection;
@@ -145,8 +146,7 @@ final class Candidate {
 
     /**
      * Repeats the vote request to voters that have neither granted nor finally refused their vote, except those whose
-     * barrier still runs. If the setting {@code staggers} is on and a barrier has just ended, only the voters whose
-     * barrier has ended are asked.
+     * barrier still runs. If a barrier has just ended, only the voters whose barrier has ended are asked.
      */
     void requestVotesAgain() {
         if (term == 0 || !votesRequested) {
@@ -154,7 +154,7 @@ final class Candidate {
         }
         // Barriers end one after the other. Asking all voters each time would repeat requests whose answers are still
         // on their way.
-        boolean onlyFreed = node.settings().staggers()
+        boolean onlyFreed = !node.settings().has(LegacyBehaviour.ASKS_ALL_VOTERS_AGAIN)
                 && barredUntilNanos.values().stream().anyMatch(until -> until - node.now() <= 0);
         for (NodeId each : node.otherVoters()) {
             Long until = barredUntilNanos.get(each);

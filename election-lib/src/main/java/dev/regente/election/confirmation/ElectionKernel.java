@@ -628,8 +628,6 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         state.part("handOffs", transfers::saveOrRestoreFields);
         roles.saveOrRestoreFields(state);
         historyCheck.saveOrRestoreFields(state);
-        // This field is saved only while it holds something, which happens only after a membership change. That keeps
-        // the state hashes of recorded simulations unchanged.
         if (state.optional("members", roles.members.hasState())) {
             state.part("members", roles.members::saveOrRestoreFields);
         } else {

@@ -437,7 +437,6 @@ final class Leader {
         state.nodes("strays", votersInHigherTerm);
         state.byNode("followingSince", "at", "stampNanos", followingSince);
         state.byNode("acks", "at", "stampNanos", acks);
-        // This field is saved only if it is not empty, so that the hashes of recorded simulations do not change.
         if (state.optional("shorterLeases", !shorterLeases.isEmpty())) {
             state.byNode("shorterLeases", "of", "leaseNanos", shorterLeases);
         } else {

@@ -315,10 +315,7 @@ final class MembershipHistoryCheck {
 
     // ------------------------------------------------------------------ state
 
-    /**
-     * Saves or restores the state of this object. Each field is saved only if it is set, so that the hashes of recorded
-     * simulations do not change.
-     */
+    /** Saves or restores the state of this object. */
     void saveOrRestoreFields(StateFields state) {
         restored = state.optional("restored", restored) && state.flag("restored", restored);
         if (state.optional("knowAnotherDisk", !knowAnotherDisk.isEmpty())) {

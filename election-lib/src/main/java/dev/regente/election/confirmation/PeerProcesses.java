@@ -153,10 +153,7 @@ final class PeerProcesses {
         return hasRoom ? returnedBoot + TermRecord.Disk.LEAP / 2 : returnedBoot;
     }
 
-    /**
-     * Saves or restores the state of this object. It is saved only if the host reports sessions, so that the state
-     * hashes of recorded simulations do not change.
-     */
+    /** Saves or restores the state of this object. */
     void saveOrRestoreFields(StateFields state) {
         if (state.optional("sessions", !sessions.isEmpty())) {
             state.byNode("sessions", "of", "number", sessions);

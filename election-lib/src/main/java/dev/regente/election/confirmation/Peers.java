@@ -143,7 +143,6 @@ final class Peers {
         state.byNode("boots", "of", boots, (rec, boot) -> rec.with("number", boot), rec -> rec.integer("number"));
         state.byNode("heardNanos", "of", "number", lastHeardNanos);
         state.byNode("meetings", "of", "number", identityWriteTickets);
-        // Both fields are saved only if they are not empty, so that the hashes of recorded simulations do not change.
         if (state.optional("forgetful", !forgetful.isEmpty())) {
             state.nodes("forgetful", forgetful);
         } else {

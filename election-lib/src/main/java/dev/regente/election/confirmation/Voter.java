@@ -416,7 +416,6 @@ final class Voter {
         barrierUntilNanos = state.number("barrierUntilNanos", barrierUntilNanos);
         quarantineUntilNanos = state.number("quarantineUntilNanos", quarantineUntilNanos);
         writeFailed = state.flag("mute", writeFailed);
-        // This field is saved only if it is true, so that the hashes of recorded simulations do not change.
         hasClone = state.optional("hasClone", hasClone) && state.flag("hasClone", hasClone);
         outbox.saveOrRestoreFields(state);
     }

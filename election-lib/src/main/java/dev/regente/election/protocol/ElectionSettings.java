@@ -2,6 +2,7 @@ package dev.regente.election.protocol;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import java.util.Set;
 
 /**
  * The settings of one node for an election.
@@ -17,9 +18,9 @@ import dev.regente.election.kernel.Roster;
  * @param keepsNothing whether this node has no data directory. Its identity (the random number that otherwise
  *     identifies a data directory) is then negative, which no other identity is. This lets the node replace its own
  *     earlier processes, but never a node with a data directory
- * @param staggers whether this node reduces the messages of a failover: it lets higher-ranked nodes try first ({@link
- *     Stagger}), omits unnecessary requests, and does not wait for a slow message to go round the ring. The value may
- *     differ between nodes. If false, the node sends the same messages as release 0.5
+ * @param staggers whether this node lets higher-ranked nodes try first after a failure ({@link Stagger}); may differ
+ *     between nodes
+ * @param legacy what this node does as an earlier release did; empty outside the simulator
  */
 public record ElectionSettings(
         NodeId self,
@@ -29,7 +30,8 @@ public record ElectionSettings(
         PreemptionPolicy preemption,
         boolean drains,
         boolean keepsNothing,
-        boolean staggers) {
+        boolean staggers,
+        Set<LegacyBehaviour> legacy) {
 
     private static final long MILLI = 1_000_000L;
 
@@ -71,6 +73,7 @@ public record ElectionSettings(
      * values.
      */
     public ElectionSettings {
+        legacy = Set.copyOf(legacy);
         String heartbeat = formatDuration(times.heartbeatNanos());
         String timeout = formatDuration(times.timeoutNanos());
         String lease = formatDuration(times.leaseNanos());
@@ -101,7 +104,7 @@ public record ElectionSettings(
             PreemptionPolicy preemption,
             boolean drains,
             boolean keepsNothing) {
-        this(self, roster, safety, times, preemption, drains, keepsNothing, true);
+        this(self, roster, safety, times, preemption, drains, keepsNothing, true, Set.of());
     }
 
     private static void require(boolean holds, String message) {
@@ -133,17 +136,17 @@ public record ElectionSettings(
     }
 
     private ElectionSettings with(Times other) {
-        return new ElectionSettings(self, roster, safety, other, preemption, drains, keepsNothing, staggers);
+        return new ElectionSettings(self, roster, safety, other, preemption, drains, keepsNothing, staggers, legacy);
     }
 
     /** Returns these settings with another preemption policy. */
     public ElectionSettings withPreemption(PreemptionPolicy policy) {
-        return new ElectionSettings(self, roster, safety, times, policy, drains, keepsNothing, staggers);
+        return new ElectionSettings(self, roster, safety, times, policy, drains, keepsNothing, staggers, legacy);
     }
 
     /** Returns these settings with or without the application's consent to leadership transfers. */
     public ElectionSettings withTransferConsent(boolean asksFirst) {
-        return new ElectionSettings(self, roster, safety, times, preemption, asksFirst, keepsNothing, staggers);
+        return new ElectionSettings(self, roster, safety, times, preemption, asksFirst, keepsNothing, staggers, legacy);
     }
 
     /**
@@ -151,7 +154,18 @@ public record ElectionSettings(
      * a failure.
      */
     public ElectionSettings withStagger(boolean waitsForTurn) {
-        return new ElectionSettings(self, roster, safety, times, preemption, drains, keepsNothing, waitsForTurn);
+        return new ElectionSettings(
+                self, roster, safety, times, preemption, drains, keepsNothing, waitsForTurn, legacy);
+    }
+
+    /** Returns these settings with the given behaviour of earlier releases. */
+    public ElectionSettings withLegacy(Set<LegacyBehaviour> other) {
+        return new ElectionSettings(self, roster, safety, times, preemption, drains, keepsNothing, staggers, other);
+    }
+
+    /** Returns whether this node has the given behaviour of an earlier release. */
+    public boolean has(LegacyBehaviour behaviour) {
+        return legacy.contains(behaviour);
     }
 
     /** Returns the time between two heartbeats of a leader. */

@@ -245,8 +245,6 @@ public final class LocalNode {
         if (!roster.equals(before)) {
             updatePeerLists();
         }
-        // These fields are saved only after a membership change, so that the state hashes of recorded simulations stay
-        // the same.
         if (state.optional("storedTerm", !stored.equals(Configuration.Id.FIRST))) {
             stored = new Configuration.Id(
                     state.number("storedTerm", stored.term()), state.number("storedVersion", stored.version()));

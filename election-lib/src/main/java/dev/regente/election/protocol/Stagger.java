@@ -136,10 +136,7 @@ public final class Stagger {
         phase = Phase.IDLE;
     }
 
-    /**
-     * Saves or restores the state of this object. Nothing is saved while idle, so the hashes of recorded simulations do
-     * not change.
-     */
+    /** Saves or restores the state of this object. */
     public void saveOrRestoreFields(StateFields state) {
         phase = state.optional(FIELD, phase != Phase.IDLE) ? state.constant(FIELD, phase) : Phase.IDLE;
         if (phase == Phase.FOREWARNED) {

@@ -3,7 +3,9 @@ package dev.regente.election.ring;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.LegacyBehaviour;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The settings of a node in a textbook ring election (safety level {@code classic}). Durations are nanoseconds.
@@ -19,8 +21,7 @@ import java.util.List;
  * @param hopLimit the number of hops after which a message is dropped; 0 for no limit, as in the original papers
  * @param heartbeatNanos the time between two heartbeats of a leader; 0 for no failure detector
  * @param timeoutNanos how long a leader may be silent before it is suspected; not used without heartbeats
- * @param limitsCopies whether a node drops a message if it already waits for the acknowledgements of several like it.
- *     Releases up to 0.6.0 did not
+ * @param legacy what this node does as an earlier release did; empty outside the simulator
  */
 public record ClassicRingSettings(
         NodeId self,
@@ -33,7 +34,7 @@ public record ClassicRingSettings(
         int hopLimit,
         long heartbeatNanos,
         long timeoutNanos,
-        boolean limitsCopies) {
+        Set<LegacyBehaviour> legacy) {
 
     private static final int MAX_LAPS = 8;
 
@@ -41,6 +42,7 @@ public record ClassicRingSettings(
     public ClassicRingSettings {
         order = List.copyOf(order);
         observers = List.copyOf(observers);
+        legacy = Set.copyOf(legacy);
         if (order.isEmpty() || order.stream().distinct().count() != order.size()) {
             throw new IllegalArgumentException("a ring needs at least one node and no duplicates, but was " + order);
         }
@@ -56,7 +58,7 @@ public record ClassicRingSettings(
         }
     }
 
-    /** Creates settings that limit the copies of a message. */
+    /** Creates settings without behaviour of earlier releases. */
     public ClassicRingSettings(
             NodeId self,
             List<NodeId> order,
@@ -79,23 +81,7 @@ public record ClassicRingSettings(
                 hopLimit,
                 heartbeatNanos,
                 timeoutNanos,
-                true);
-    }
-
-    /** Returns a copy with another value of {@link #limitsCopies}. */
-    public ClassicRingSettings withCopyLimit(boolean limits) {
-        return new ClassicRingSettings(
-                self,
-                order,
-                observers,
-                starts,
-                mayLead,
-                hopNanos,
-                successors,
-                hopLimit,
-                heartbeatNanos,
-                timeoutNanos,
-                limits);
+                Set.of());
     }
 
     /**
@@ -120,6 +106,7 @@ public record ClassicRingSettings(
                 Math.max(1, order.size() - 1),
                 MAX_LAPS * order.size(),
                 settings.heartbeatNanos(),
-                settings.timeoutNanos());
+                settings.timeoutNanos(),
+                settings.legacy());
     }
 }

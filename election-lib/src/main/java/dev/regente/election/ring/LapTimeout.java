@@ -2,6 +2,7 @@ package dev.regente.election.ring;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator.Confirmation;
 import java.util.Set;
@@ -52,7 +53,8 @@ final class LapTimeout {
     }
 
     private boolean isEnabled() {
-        return node.settings().staggers() && node.roster().voters().size() > SMALL_RING;
+        return !node.settings().has(LegacyBehaviour.WAITS_FOR_SLOW_LAP)
+                && node.roster().voters().size() > SMALL_RING;
     }
 
     void onLapSent() {
@@ -132,10 +134,7 @@ final class LapTimeout {
         return turn >= LAST_TURN;
     }
 
-    /**
-     * Saves or restores the state of this object. Nothing is saved while the fields have their initial values, so the
-     * hashes of recorded simulations do not change.
-     */
+    /** Saves or restores the state of this object. */
     void saveOrRestoreFields(StateFields state) {
         if (state.optional(FIELD, turn > 0 || hadTurn || !rivals.isEmpty())) {
             state.part(FIELD, part -> {

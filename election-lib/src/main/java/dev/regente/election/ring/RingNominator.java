@@ -13,6 +13,7 @@ import dev.regente.election.protocol.ElectionMessage.Nominate;
 import dev.regente.election.protocol.ElectionMessage.Nominated;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.FailedNominees;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.PreVoteRound;
@@ -383,7 +384,7 @@ public final class RingNominator implements Nominator {
      * check, all nodes would wait for each other after a split vote.
      */
     private boolean isNominationOutdated(Nominated lap) {
-        return node.settings().staggers()
+        return !node.settings().has(LegacyBehaviour.ACCEPTS_OUTDATED_NOMINATION)
                 && node.roster().outranks(node.self(), lap.nominee())
                 && confirmation.ownPreVoteAnswer().promisedTerm() > lap.aboveTerm();
     }

@@ -258,7 +258,6 @@ class CampaignTest {
 
     @Test
     void voterWhoseBarrierHasEndedIsAskedAlone() {
-        node.settings = node.settings.withStagger(true);
         node.start(admitted());
         node.campaign(1);
         node.receive(1, new VoteRefused(1, 1, 0, N2, 30 * MILLI));

@@ -83,7 +83,8 @@ final class ScriptedKernel {
                 settings.preemption(),
                 false,
                 true,
-                settings.staggers());
+                settings.staggers(),
+                settings.legacy());
     }
 
     /** Starts a process, which is connected to nodes 1 and 2. */

@@ -243,7 +243,6 @@ final class LogAdoption {
         source = fields.node("source", source);
         upTo = fields.value("upTo", upTo, Position::toValue, Position::fromValue);
         after = fields.value("after", after, Position::toValue, Position::fromValue);
-        // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         doublings = fields.optional("doublings", doublings > 0) ? fields.integer("doublings", doublings) : 0;
     }
 }

@@ -464,7 +464,6 @@ public final class ReplicaLog {
         durableTicket = fields.number("durableTicket", durableTicket);
         String saved = fields.text("standing", status == null ? "" : status.name());
         status = saved.isEmpty() ? null : VotingStatus.valueOf(saved);
-        // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         copy = fields.optional("copy", copy != 0) ? fields.number("copy", copy) : 0;
         onlyBackup = fields.optional("backup", onlyBackup) && fields.flag("backup", true);
         if (fields.saving() && entries.size() > SAVED_ENTRIES) {

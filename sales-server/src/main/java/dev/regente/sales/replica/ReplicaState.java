@@ -401,7 +401,6 @@ final class ReplicaState {
      */
     void saveOrRestoreFields(StateFields state) {
         state.part("journal", log::saveOrRestoreFields);
-        // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         hasNewMembers = state.optional("members", hasNewMembers);
         if (hasNewMembers) {
             roster = state.value("members", roster, Roster::toValue, Roster::fromValue);
@@ -411,7 +410,6 @@ final class ReplicaState {
         published = state.number("published", published);
         reportedFloor = state.number("floorTold", reportedFloor);
         broken = state.flag("broken", broken);
-        // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         contradicted = state.optional("contradicted", contradicted) && state.flag("contradicted", contradicted);
         backupUnconfirmed =
                 state.optional("backupUnconfirmed", backupUnconfirmed) && state.flag("backupUnconfirmed", true);

@@ -120,7 +120,6 @@ final class Replication {
             probing = fields.flag("probing", probing);
             probe = fields.number("probe", probe);
             comparedAtBeat = fields.number("comparedAtBeat", comparedAtBeat);
-            // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
             lossRound = fields.optional("lossRound", lossRound > 0) ? fields.number("lossRound", lossRound) : 0;
             ReplicaState.saveOrRestoreNumbers(fields, "inFlight", inFlight);
         }

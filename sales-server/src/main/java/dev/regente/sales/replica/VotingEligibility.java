@@ -328,7 +328,6 @@ final class VotingEligibility {
                         .with("promised", answer.promised())
                         .with("votes", answer.votes()),
                 rec -> new ReplicaMessage.LogEndReply(nonce, rec.num("last"), rec.num("promised"), rec.flag("votes")));
-        // Save these fields only when they are set, so that the state hashes in recorded simulations stay valid.
         learnsAfterAdmission = fields.optional("unadmitted", learnsAfterAdmission) && fields.flag("unadmitted", true);
         if (fields.optional("ended", !ends.isEmpty())) {
             ReplicaState.saveOrRestoreMap(fields, "ended", "ends", ends, Position::toValue, Position::fromValue);

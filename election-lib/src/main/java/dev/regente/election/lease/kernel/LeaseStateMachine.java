@@ -11,6 +11,7 @@ import dev.regente.election.protocol.ElectionMessage.ReleasesRow;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RegisterRow;
@@ -420,13 +421,12 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     /**
      * Returns whether it is worth asking {@code peer} to campaign, which requires a connection to that peer.
      *
-     * <p>If the nodes campaign one after another in order of rank, the leader that was just lost is not asked either.
-     * Its connection may stay open long after it has failed. While this node waited for an answer from it, the turns of
-     * all other nodes would come.
+     * <p>The leader that was just lost is not asked either. Its connection may stay open long after it has failed. While
+     * this node waited for an answer from it, the turns of all other nodes would come.
      */
     @Override
     public boolean isWorthAsking(NodeId peer) {
-        boolean isLostLeader = node.settings().staggers() && peer.equals(follower.leader());
+        boolean isLostLeader = !node.settings().has(LegacyBehaviour.ASKS_LOST_LEADER) && peer.equals(follower.leader());
         return !isLostLeader && node.connectedPeers().contains(peer);
     }
 

@@ -9,10 +9,10 @@ import dev.regente.election.protocol.ElectionMessage.RingMessage;
 import dev.regente.election.ring.ClassicRing;
 import dev.regente.election.ring.ClassicRingSettings;
 import dev.regente.sim.core.Program;
+import dev.regente.sim.election.LegacyBehaviours;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.EnumSet;
@@ -130,7 +130,7 @@ record ClassicRingAlgorithm(
                     0,
                     cluster.heartbeatNanos(),
                     cluster.timeoutNanos(),
-                    !LibrarySettings.isOn(cluster, LibrarySettings.UNLIMITED_COPIES));
+                    LegacyBehaviours.of(cluster));
             return kernel.create(
                     settings,
                     first && !isRejoining ? cluster.initialLeader() : null,

@@ -133,8 +133,7 @@ final class ElectionLibrarySystemRun implements SystemRun {
                         elections.settings().apply(node),
                         first ? cluster.initialLeader() : null,
                         first ? cluster.starters() : Scenario.Starters.AS_IT_COMES,
-                        cluster.detector().oracle() ? OracleDetectorKernel.UNLIMITED_NANOS : 0,
-                        !LibrarySettings.isOn(cluster, LibrarySettings.UNLIMITED_COPIES));
+                        cluster.detector().oracle() ? OracleDetectorKernel.UNLIMITED_NANOS : 0);
     }
 
     @Override

@@ -40,8 +40,7 @@ public record ElectionProgram(
         ElectionSettings own = settings.apply(node);
         return List.of(
                 own.safety() == SafetyLevel.CLASSIC
-                        ? new Part<>(
-                                PART, nomination.createClassicKernel(own, null, Scenario.Starters.AS_IT_COMES, 0, true))
+                        ? new Part<>(PART, nomination.createClassicKernel(own, null, Scenario.Starters.AS_IT_COMES, 0))
                         : new Part<>(PART, new ElectionKernel(own, nomination.nominatorFactory(), removed)));
     }
 

@@ -5,6 +5,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
@@ -121,16 +122,16 @@ public final class ElectionSystem implements SystemUnderTest {
                     case "manual" -> PreemptionPolicy.manual();
                     default -> PreemptionPolicy.sticky();
                 };
-        // Staggering makes nodes wait according to their rank before they start an election. The algorithm "random"
-        // does not rank nodes and draws its own delays, so it is never staggered.
-        boolean staggers = cluster.staggers() && !cluster.algorithm().equals(NominationAlgorithm.RANDOM.scenarioName());
+        // The algorithm "random" does not rank nodes and draws its own delays, so it runs as with "stagger: false".
+        boolean isRandom = cluster.algorithm().equals(NominationAlgorithm.RANDOM.scenarioName());
         try {
             return ElectionSettings.of(
                             node, members, SafetyLevel.valueOf(cluster.safety().toUpperCase(Locale.ROOT)))
                     .withTimes(cluster.heartbeatNanos(), cluster.timeoutNanos(), cluster.leaseNanos())
                     .withDriftPpm(scenario.times().driftPpm())
                     .withPreemption(preemption)
-                    .withStagger(staggers);
+                    .withStagger(cluster.staggers() && !isRandom)
+                    .withLegacy(isRandom ? LegacyBehaviour.NOMINATION_OF_0_5 : LegacyBehaviours.of(cluster));
         } catch (IllegalArgumentException e) {
             boolean mayBeAnExercise = !hasRegister && cluster.timeoutNanos() < 2 * cluster.heartbeatNanos();
             String hint = "; to run the textbook algorithm without heartbeats, set \"safety: classic\" and"

@@ -58,17 +58,15 @@ public enum NominationAlgorithm {
      * @param initial the node that is the leader when the run starts, or null if there is none
      * @param starters which nodes hold an election when their process starts
      * @param hopNanos how long a node of a ring waits for its successor to answer; 0 selects a quarter of the timeout
-     * @param limitsCopies see {@link ClassicRingSettings#limitsCopies}
      */
     Kernel<ElectionMessage> createClassicKernel(
-            ElectionSettings settings, NodeId initial, Starters starters, long hopNanos, boolean limitsCopies) {
+            ElectionSettings settings, NodeId initial, Starters starters, long hopNanos) {
         boolean starts = starters.starts(settings.self(), false);
         return switch (this) {
             case BULLY -> new ClassicBully(settings, initial, chooseFirstElectionMode(starters.given(), starts));
             case RING -> {
                 long hopTimeout = hopNanos == 0 ? settings.timeoutNanos() / 4 : hopNanos;
-                yield new ListRing(
-                        ClassicRingSettings.of(settings, starts, hopTimeout).withCopyLimit(limitsCopies), initial);
+                yield new ListRing(ClassicRingSettings.of(settings, starts, hopTimeout), initial);
             }
             case RANDOM ->
                 throw new ScenarioException(

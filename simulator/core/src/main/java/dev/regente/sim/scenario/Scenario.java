@@ -64,7 +64,7 @@ public record Scenario(
      * @param shuffled whether the ids are put in a random order that depends on the seed; see {@link Scenario#arranged}
      * @param settings custom settings for the simulated algorithm, by name
      * @param staggers whether the library's Bully and Ring stagger their nominations: after the leader is lost, nodes
-     *     wait in order of rank before they start an election
+     *     wait in order of rank before they start an election. If false, they also nominate as in release 0.5
      * @param fixedResend whether the sales system's replicated log resends after fixed delays instead of adapting to
      *     the round-trip time
      * @param fromZero whether the user counts the nodes from 0: see {@link NodeLabels}

@@ -27,6 +27,7 @@ import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.election.ElectionGuarantees;
 import dev.regente.sim.election.LaterRules;
+import dev.regente.sim.election.LegacyBehaviours;
 import dev.regente.sim.election.MembershipOperator;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
@@ -107,7 +108,8 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                         node, MembershipOperator.initialRoster(scenario, node), SafetyLevel.TOKENS)
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
                 .withTransferConsent(true)
-                .withStagger(scenario.cluster().staggers());
+                .withStagger(scenario.cluster().staggers())
+                .withLegacy(LegacyBehaviours.of(scenario.cluster()));
         Application application = createApplication().savingNoticesIf(!world.hasFingerprint());
         if (applied.isEmpty() && backups.containsKey(node)) {
             application.advanceToSnapshot(backups.get(node));

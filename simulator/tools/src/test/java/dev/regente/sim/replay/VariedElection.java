@@ -4,6 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.election.ElectionProgram;
@@ -80,6 +81,7 @@ record VariedElection(ToIntFunction<NodeId> priority, Predicate<NodeId> staggers
         Roster ranked = new Roster(usual.roster().members().stream()
                 .map(member -> new Roster.Member(member.id(), member.role(), priority.applyAsInt(member.id())))
                 .toList());
+        boolean waitsForTurn = staggers.test(usual.self());
         return new ElectionSettings(
                 usual.self(),
                 ranked,
@@ -88,6 +90,7 @@ record VariedElection(ToIntFunction<NodeId> priority, Predicate<NodeId> staggers
                 usual.preemption(),
                 usual.drains(),
                 usual.keepsNothing(),
-                usual.staggers() && staggers.test(usual.self()));
+                usual.staggers() && waitsForTurn,
+                waitsForTurn ? usual.legacy() : LegacyBehaviour.NOMINATION_OF_0_5);
     }
 }

@@ -1,0 +1,31 @@
+package dev.regente.election.protocol;
+
+import java.util.Set;
+
+/**
+ * Something that a kernel of an earlier release did differently. Only the simulator asks for these, so that old
+ * recordings replay unchanged; a real node has none. None of them affects safety. A {@link Rule} that an earlier release
+ * lacked is switched off instead.
+ */
+public enum LegacyBehaviour {
+    /** On slow links, Bully does not allow for the pre-vote of a higher node when it waits for that node's answer. */
+    SHORT_ANSWER_TIMEOUT,
+    /** When the barrier of one voter ends, a candidate repeats its request to all voters that have not answered. */
+    ASKS_ALL_VOTERS_AGAIN,
+    /** With a lease store, a node also asks the leader that it has just lost to campaign. */
+    ASKS_LOST_LEADER,
+    /** A node of a ring waits for its lap, however long that takes. */
+    WAITS_FOR_SLOW_LAP,
+    /** A node of a ring waits for a lower-ranked nominee, even if it has voted in a higher term since. */
+    ACCEPTS_OUTDATED_NOMINATION,
+    /** A classic ring forwards every copy of a message, as up to release 0.6. */
+    FORWARDS_EVERY_COPY;
+
+    /** How release 0.5 nominated, apart from having no {@link Stagger}. */
+    public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Set.of(
+            SHORT_ANSWER_TIMEOUT,
+            ASKS_ALL_VOTERS_AGAIN,
+            ASKS_LOST_LEADER,
+            WAITS_FOR_SLOW_LAP,
+            ACCEPTS_OUTDATED_NOMINATION);
+}
