@@ -29,7 +29,10 @@ public enum Algorithm {
 
     /** Returns a factory for this algorithm's {@link Nominator}. */
     Function<Nominator.Confirmation, Nominator> nominatorFactory() {
-        return this == BULLY ? BullyNominator::new : RingNominator::new;
+        return switch (this) {
+            case BULLY -> BullyNominator::new;
+            case RING -> RingNominator::new;
+        };
     }
 
     /**
@@ -37,6 +40,17 @@ public enum Algorithm {
      * the leader.
      */
     Kernel<ElectionMessage> createClassicKernel(ElectionSettings settings) {
-        return this == BULLY ? new ClassicBully(settings) : new ListRing(ClassicRingSettings.of(settings));
+        return switch (this) {
+            case BULLY -> new ClassicBully(settings);
+            case RING -> new ListRing(ClassicRingSettings.of(settings));
+        };
+    }
+
+    /** Returns whether all nodes must list the voters in the same order. */
+    boolean usesOrderOfVoters() {
+        return switch (this) {
+            case BULLY -> false;
+            case RING -> true;
+        };
     }
 }

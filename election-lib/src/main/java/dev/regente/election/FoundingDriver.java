@@ -107,7 +107,7 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
         return new FoundingSettings(
                 config.self(),
                 config.members(),
-                config.algorithm() == Algorithm.RING,
+                config.algorithm().usesOrderOfVoters(),
                 changes,
                 !attachments.isEmpty(),
                 disk,
