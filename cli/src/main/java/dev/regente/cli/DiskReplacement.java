@@ -18,7 +18,7 @@ import picocli.CommandLine.ExitCode;
  * empty one. The election performs the replacement. This class waits until the node may vote again, and meanwhile
  * prints what the node is waiting for.
  *
- * @param election an election that was started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk}
+ * @param election an election that was started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk()}
  * @param hasExistingVotes returns true once the election has reported that the data directory already holds votes; see
  *     {@link #indicatesExistingVotes}
  */

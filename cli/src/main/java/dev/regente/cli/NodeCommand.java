@@ -145,7 +145,12 @@ public final class NodeCommand implements Callable<Integer> {
                 }
             });
             if (action != null) {
-                builder.replacesLostDisk(force).protectsWritesOf(ReplicaWiring.NAME);
+                builder.protectsWritesOf(ReplicaWiring.NAME);
+                if (force) {
+                    builder.replacesLostDiskRiskingRepeatedTokens();
+                } else {
+                    builder.replacesLostDisk();
+                }
             }
             observation.configure(node.id, builder);
             election = builder.build();

@@ -38,7 +38,7 @@ record NodeConsole(Election election, Reader in, PrintStream errors) {
     private void runCommand(String line) {
         String[] words = line.split("\\s+", -1);
         if (words[0].equals("hand-off") && words.length == 1) {
-            election.handOff(0);
+            election.handOff();
         } else if (words[0].equals("hand-off") && words.length == 2 && words[1].matches("[1-9][0-9]{0,8}")) {
             election.handOff(Integer.parseInt(words[1]));
         } else if (words[0].equals("step-down") && words.length == 2 && parseDurationOrNull(words[1]) != null) {

@@ -180,7 +180,7 @@ public final class RunCommand implements Callable<Integer> {
             if (runner.isTransferWanted()) {
                 // The program has stopped, so the transfer can go ahead. If no other node takes over, the program
                 // restarts on this node.
-                election.handOff(0).join();
+                election.handOff().join();
                 runner.setTransferWanted(false);
             }
             Optional<Lead> lead = election.lead().filter(runner::mayRun);

@@ -16,6 +16,7 @@ import dev.regente.election.Election;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.ModuleDescriptor;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -130,30 +131,33 @@ class PublicApiTest {
 
     private static void describe(Class<?> type, List<String> lines) {
         lines.add("  " + kind(type)
-                + type.getName().substring(type.getPackageName().length() + 1) + parents(type));
+                + type.getName().substring(type.getPackageName().length() + 1) + parents(type) + deprecation(type));
         List<String> members = new ArrayList<>();
         for (Field field : type.getDeclaredFields()) {
             if (visible(field.getModifiers())) {
-                members.add(
-                        field.isEnumConstant()
-                                ? field.getName()
-                                : modifiers(field.getModifiers()) + name(field.getGenericType()) + " "
-                                        + field.getName());
+                String prefix = field.isEnumConstant()
+                        ? ""
+                        : modifiers(field.getModifiers()) + name(field.getGenericType()) + " ";
+                members.add(prefix + field.getName() + deprecation(field));
             }
         }
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
             if (visible(constructor.getModifiers()) && !constructor.isSynthetic()) {
-                members.add("new" + parameters(constructor) + thrown(constructor));
+                members.add("new" + parameters(constructor) + thrown(constructor) + deprecation(constructor));
             }
         }
         for (Method method : type.getDeclaredMethods()) {
             if (visible(method.getModifiers()) && !method.isSynthetic() && !isOfEveryRecord(type, method)) {
                 members.add(modifiers(method.getModifiers()) + variables(method) + name(method.getGenericReturnType())
-                        + " " + method.getName() + parameters(method) + thrown(method));
+                        + " " + method.getName() + parameters(method) + thrown(method) + deprecation(method));
             }
         }
         members.sort(null);
         members.forEach(member -> lines.add("    " + member));
+    }
+
+    private static String deprecation(AnnotatedElement element) {
+        return element.isAnnotationPresent(Deprecated.class) ? " (deprecated)" : "";
     }
 
     private static boolean isOfEveryRecord(Class<?> type, Method method) {

@@ -134,6 +134,11 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     // --- giving up the leadership
 
+    /** Transfers the leadership to the best follower, as {@link #handOff(int)} does for a given node. */
+    public CompletableFuture<HandOffResult> handOff() {
+        return handOff(0);
+    }
+
     /**
      * Transfers the leadership to another node, which must then still win the election.
      *

@@ -318,12 +318,32 @@ public final class ElectionBuilder {
      * starts. The node therefore never forms a cluster alone, and the replacement works even if the node's list of
      * peers is outdated. The call has no effect if the node can already vote with its current directory.
      *
-     * @param force whether to vote again after hearing from only a majority of the voters instead of all of them; see
-     *     {@link ElectionRequest.Replace} for the risk
+     * <p>The node votes again once all other voters have told it which votes it may have given.
      */
-    public ElectionBuilder replacesLostDisk(boolean force) {
-        callbacks.firstRequests.add(new ElectionAsk.Replace(force));
+    public ElectionBuilder replacesLostDisk() {
+        callbacks.firstRequests.add(new ElectionAsk.Replace(false));
         return this;
+    }
+
+    /**
+     * Like {@link #replacesLostDisk()}, but the node votes again after hearing from only a majority of the voters. It
+     * may then contradict an earlier vote that only the missing voters know of, so two leaders can get the same fencing
+     * token. This is what {@code regente node replace --force} does.
+     */
+    public ElectionBuilder replacesLostDiskRiskingRepeatedTokens() {
+        callbacks.firstRequests.add(new ElectionAsk.Replace(true));
+        return this;
+    }
+
+    /**
+     * Declares that this node replaces a lost data directory, whatever the argument is.
+     *
+     * @deprecated use {@link #replacesLostDisk()} for {@code false}, and {@link
+     *     #replacesLostDiskRiskingRepeatedTokens()} for {@code true}
+     */
+    @Deprecated
+    public ElectionBuilder replacesLostDisk(boolean force) {
+        return force ? replacesLostDiskRiskingRepeatedTokens() : replacesLostDisk();
     }
 
     /**
@@ -547,7 +567,7 @@ public final class ElectionBuilder {
      * Declares that the {@linkplain #attach attachment} with this name acknowledges a write once a majority of the
      * voters has stored it. A restored or replaced data directory then does not vote while a changed member list has
      * exactly two voters, because the other voter may lack writes that were acknowledged with a third one. The node waits
-     * for a list with more voters, or for a {@linkplain #replacesLostDisk forced replacement}.
+     * for a list with more voters, or for a {@linkplain #replacesLostDiskRiskingRepeatedTokens forced replacement}.
      *
      * <p>The setting applies if this node or a peer runs that attachment. So a tool that only replaces a disk can use it
      * without knowing what the cluster runs.
@@ -590,7 +610,7 @@ public final class ElectionBuilder {
      * Builds a node that can take part in many named elections. Set callbacks on each election when you open it, not on
      * this builder. Such a node does not support {@link #attach}. The priority and the preemption policy of this
      * builder are the defaults for the node's elections, and an eligibility check, {@link #advertise} and {@link
-     * #replacesLostDisk} apply to all of them. Each election has tokens of its own, which do not continue those of
+     * #replacesLostDisk()} apply to all of them. Each election has tokens of its own, which do not continue those of
      * {@link #build}.
      *
      * @throws IllegalArgumentException if the settings are invalid; see {@link #build}

@@ -33,7 +33,7 @@ public final class Preemption {
 
     /**
      * Returns the policy under which a node of higher rank replaces the leader only on request:
-     * {@link Election#handOff}.
+     * {@link Election#handOff(int)}.
      */
     public static Preemption manual() {
         return new Preemption(dev.regente.election.protocol.PreemptionPolicy.manual(), "manual");

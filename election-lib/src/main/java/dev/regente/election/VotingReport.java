@@ -35,9 +35,10 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
 
     static VotingState describe(NonVoting obstacle, boolean hasNamedElections) {
         // Only the application knows the names of its elections, so the command cannot replace their disk.
-        String replace = hasNamedElections ? "the application with replacesLostDisk(false)" : "'regente node replace'";
-        String force =
-                hasNamedElections ? "the application with replacesLostDisk(true)" : "'regente node replace --force'";
+        String replace = hasNamedElections ? "the application with replacesLostDisk()" : "'regente node replace'";
+        String force = hasNamedElections
+                ? "the application with replacesLostDiskRiskingRepeatedTokens()"
+                : "'regente node replace --force'";
         String nodes = LogPhrases.formatNodes(obstacle.nodes());
         return switch (obstacle.cause()) {
             case STARTING ->

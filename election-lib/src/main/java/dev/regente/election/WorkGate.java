@@ -135,7 +135,7 @@ final class WorkGate {
         return ask;
     }
 
-    /** Implements {@link Election#handOff}. Thread-safe. */
+    /** Implements {@link Election#handOff(int)}. Thread-safe. */
     CompletableFuture<HandOffResult> handOff(@Nullable NodeId target) {
         CallbackThread thread = state.callbackThread();
         // The result normally completes after onRevoked has run. If the caller is itself a callback, it may block the

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.protocol.ElectionAsk;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,5 +45,21 @@ class DeprecatedNamesIT {
                 .build()
                 .config();
         assertThat(witness.roster().member(NodeId.of(2)).role()).isEqualTo(Roster.Role.WITNESS);
+    }
+
+    @Test
+    void replacementIsForcedOnlyIfAskedFor() {
+        assertThat(firstRequests(nodeBuilder().replacesLostDisk(false)))
+                .isEqualTo(firstRequests(nodeBuilder().replacesLostDisk()))
+                .containsExactly(new ElectionAsk.Replace(false));
+        assertThat(firstRequests(nodeBuilder().replacesLostDisk(true)))
+                .isEqualTo(firstRequests(nodeBuilder().replacesLostDiskRiskingRepeatedTokens()))
+                .containsExactly(new ElectionAsk.Replace(true));
+    }
+
+    private static List<ElectionAsk> firstRequests(ElectionBuilder builder) {
+        try (ElectionNode named = builder.buildNode()) {
+            return named.node.shared.firstRequests;
+        }
     }
 }

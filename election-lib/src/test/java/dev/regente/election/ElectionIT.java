@@ -207,8 +207,7 @@ class ElectionIT {
         HandOffResult refused = nodes.get(other).handOff(target).get(5, TimeUnit.MINUTES);
         assertThat(refused.done()).isFalse();
         assertThat(refused.reason()).isNotEmpty();
-        assertThat(nodes.get(other).handOff(0).get(5, TimeUnit.MINUTES).reason())
-                .isEqualTo("does-not-lead");
+        assertThat(nodes.get(other).handOff().get(5, TimeUnit.MINUTES).reason()).isEqualTo("does-not-lead");
         HandOffResult done = handOffAfterFirstAnswer(nodes.get(leader), target);
         assertThat(done).isEqualTo(new HandOffResult(true, NodeId.of(target), done.reason()));
         awaitState(nodes.get(target), Election::isLeader);
@@ -226,7 +225,7 @@ class ElectionIT {
         try (Election alone = SingleNode.builder("orders")
                 .volatileData()
                 .onElected(lead -> result.complete(self.get()
-                        .handOff(0)
+                        .handOff()
                         .completeOnTimeout(null, 5, TimeUnit.MINUTES)
                         .join()))
                 .build()) {

@@ -600,7 +600,7 @@ class FoundingIT {
         awaitReady(1, 2, 3);
 
         // A single node that is restored again can still replace its earlier disk.
-        restore(1, node -> node.replacesLostDisk(false));
+        restore(1, node -> node.replacesLostDisk());
         awaitReady(1, 2, 3);
     }
 

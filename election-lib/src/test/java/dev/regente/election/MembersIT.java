@@ -119,7 +119,7 @@ class MembersIT {
         lost.close();
         Election replacing = node(2, two)
                 .data(directory.resolve("empty"))
-                .replacesLostDisk(false)
+                .replacesLostDisk()
                 .protectsWritesOf("log")
                 .build();
         running.put(2, replacing.start());

@@ -136,13 +136,13 @@ class NamedElectionsDeploymentIT {
         start(3, describe(3).data(directory.resolve("empty")));
         Election wiped = open(3);
 
-        awaitExplanation(wiped, "replacesLostDisk(false)");
-        assertThat(Health.whyNotReady(wiped).orElseThrow()).contains("replacesLostDisk(false)");
+        awaitExplanation(wiped, "replacesLostDisk()");
+        assertThat(Health.whyNotReady(wiped).orElseThrow()).contains("replacesLostDisk()");
         assertThat(wiped.explain() + wiped.explain().toSentence() + wiped.whyMute())
                 .doesNotContain("node replace");
 
         nodes.get(3).close();
-        start(3, describe(3).data(directory.resolve("empty")).replacesLostDisk(false));
+        start(3, describe(3).data(directory.resolve("empty")).replacesLostDisk());
         awaitVoters(List.of(before.get(0), before.get(1), open(3)));
     }
 
@@ -153,7 +153,7 @@ class NamedElectionsDeploymentIT {
         Files.delete(directory.resolve("n1/elections.journal"));
 
         assertThatThrownBy(() -> start(1, describe(1)))
-                .hasMessageEndingWith("run the application with replacesLostDisk(false)");
+                .hasMessageEndingWith("run the application with replacesLostDisk()");
     }
 
     @Test

@@ -216,7 +216,7 @@ class StaleDiskIT {
         start(2, peers(first, -2));
         start(3, peers(first, -3));
         move("n" + first, "stale");
-        start(first, node(first, peers(first)).replacesLostDisk(false));
+        start(first, node(first, peers(first)).replacesLostDisk());
         awaitLeaderAmong(first, 2, 3);
         stop(2);
         awaitLeaderAmong(first, 3);
@@ -306,7 +306,7 @@ class StaleDiskIT {
         start(3, peers(1, 2, -3));
         stop(2);
         move("n2", "lost2");
-        start(2, node(2, peers(1, 2)).replacesLostDisk(false));
+        start(2, node(2, peers(1, 2)).replacesLostDisk());
         awaitLeaderAmong(1, 2, 3);
         stop(3);
         move("n3", "lost3-again");
@@ -327,11 +327,11 @@ class StaleDiskIT {
         awaitLeaderAmong(1, 2, 3);
         stop(3);
         move("n3", "lost");
-        start(3, node(3, peers(1, 2, -3)).replacesLostDisk(false));
+        start(3, node(3, peers(1, 2, -3)).replacesLostDisk());
         awaitLeaderAmong(1, 2, 3);
         stop(2);
         move("n2", "lost2");
-        start(2, node(2, peers(1, 2)).replacesLostDisk(false));
+        start(2, node(2, peers(1, 2)).replacesLostDisk());
         awaitLeaderAmong(1, 2, 3);
         stop(1);
         awaitLeaderAmong(2, 3);

@@ -27,11 +27,11 @@ class VotingReportTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            UNKNOWN | 'regente node replace' on this | replacesLostDisk(false) on this
-            REPLACES | 'regente node replace' also on node 2 | replacesLostDisk(false) also on node 2
-            REPLACES_WITH_OTHERS_LOST | 'regente node replace --force' on one | replacesLostDisk(true) on one
-            RESTORED_AMONG_TWO | 'regente node replace --force' on its | replacesLostDisk(true) on its
-            REPLACES_AMONG_TWO | a newer list from node 2 | replacesLostDisk(true) on its
+            UNKNOWN | 'regente node replace' on this | replacesLostDisk() on this
+            REPLACES | 'regente node replace' also on node 2 | replacesLostDisk() also on node 2
+            REPLACES_WITH_OTHERS_LOST | 'regente node replace --force' on one | replacesLostDiskRiskingRepeatedTokens() on one
+            RESTORED_AMONG_TWO | 'regente node replace --force' on its | replacesLostDiskRiskingRepeatedTokens() on its
+            REPLACES_AMONG_TWO | a newer list from node 2 | replacesLostDiskRiskingRepeatedTokens() on its
             """)
     void remedyForALostDiskFitsTheKindOfNode(Cause cause, String single, String named) {
         assertThat(describe(cause, TWO, false).description()).contains(single);

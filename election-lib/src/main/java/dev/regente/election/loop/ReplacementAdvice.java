@@ -9,7 +9,9 @@ public final class ReplacementAdvice {
 
     /** Returns the message with the builder's method in place of the command. */
     public static String forNamedElections(String message) {
-        return message.replaceAll("('regente )?node replace --force'?", "the application with replacesLostDisk(true)")
-                .replaceAll("('regente )?node replace\\b'?", "the application with replacesLostDisk(false)");
+        return message.replaceAll(
+                        "('regente )?node replace --force'?",
+                        "the application with replacesLostDiskRiskingRepeatedTokens()")
+                .replaceAll("('regente )?node replace\\b'?", "the application with replacesLostDisk()");
     }
 }

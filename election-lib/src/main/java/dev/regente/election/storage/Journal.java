@@ -176,7 +176,7 @@ public final class Journal extends StoreFile {
             throw new StorageException(
                     file + " was deleted or replaced while this node ran, so the node cannot write to it."
                             + " Stop the node, then restore the data directory or replace the disk: 'regente node replace',"
-                            + " or replacesLostDisk(false) for a node with named elections");
+                            + " or replacesLostDisk() for a node with named elections");
         }
         Path next = file.resolveSibling(file.getFileName() + ".next");
         ByteBuffer batch = JournalBatch.encode(1, List.of(record));

@@ -56,7 +56,7 @@ record SettingChanges(MeshConfig own, Hello peer) {
     String adviseOnDifferences() {
         if (differs("elections")) {
             return ". Only one of the two has named elections (buildNode()): to switch, stop all nodes first. To replace"
-                    + " the lost disk of such a node, run its application with replacesLostDisk(false)";
+                    + " the lost disk of such a node, run its application with replacesLostDisk()";
         } else if (differs("safety") || differs("algorithm")) {
             return ". Safety and algorithm cannot change node by node: stop all nodes, and then start them with the"
                     + " same settings";

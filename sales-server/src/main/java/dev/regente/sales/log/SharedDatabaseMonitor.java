@@ -123,7 +123,7 @@ final class SharedDatabaseMonitor implements AutoCloseable {
         }
         if (failures >= nextHandOffAt
                 && election.leadership().leader().filter(self::equals).isPresent()) {
-            election.handOff(0);
+            election.handOff();
             nextHandOffAt = failures + handOffPause;
             handOffPause = Math.min(MAX_PAUSE, 2 * handOffPause);
         }

@@ -426,7 +426,7 @@ public final class SalesNode implements AutoCloseable {
     private void transferLeadership() {
         if (!parts.isEmpty() && !failure.isDone() && log.isServing()) {
             try {
-                election.handOff(0).get(HAND_OFF_SECONDS, TimeUnit.SECONDS);
+                election.handOff().get(HAND_OFF_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (TimeoutException e) {

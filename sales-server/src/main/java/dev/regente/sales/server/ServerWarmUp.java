@@ -157,7 +157,7 @@ final class ServerWarmUp implements AutoCloseable {
     private void transferLeadership() throws IOException, InterruptedException {
         SalesNode leaving = awaitCoordinator();
         long token = leaving.log().status().token();
-        CompletableFuture<HandOffResult> handedOff = leaving.election().handOff(0);
+        CompletableFuture<HandOffResult> handedOff = leaving.election().handOff();
         await(handedOff);
         if (handedOff.join().done()) {
             // Wait for the token to change rather than for the node to stop leading, because the node may already lead

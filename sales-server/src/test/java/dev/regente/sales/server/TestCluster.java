@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.election.Election;
+import dev.regente.election.ElectionBuilder;
 import dev.regente.election.Preemption;
 import dev.regente.election.Safety;
 import dev.regente.election.VotingState;
@@ -153,15 +154,15 @@ final class TestCluster implements AutoCloseable {
 
     /** Starts the election of {@code regente node replace}. */
     Election startReplacement(int id, String itsPeers, boolean force) throws Exception {
-        return Election.builder("test")
+        ElectionBuilder builder = Election.builder("test")
                 .node(id)
                 .peers(itsPeers)
                 .safety(Safety.TOKENS)
                 .preemption(Preemption.afterStable(Duration.ofSeconds(1)))
                 .asksBeforeHandOff()
                 .data(data(id))
-                .replacesLostDisk(force)
-                .protectsWritesOf(ReplicaWiring.NAME)
+                .protectsWritesOf(ReplicaWiring.NAME);
+        return (force ? builder.replacesLostDiskRiskingRepeatedTokens() : builder.replacesLostDisk())
                 .build()
                 .start();
     }

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A bean that transfers leadership gracefully: it first waits for this node's {@link LeaderOnly} work to end. So does
- * {@link dev.regente.election.Election#handOff}, but this bean also exists in tests that have a fake election.
+ * {@link dev.regente.election.Election#handOff(int)}, but this bean also exists in tests that have a fake election.
  */
 public interface LeadershipTransfer {
     /**
@@ -19,4 +19,9 @@ public interface LeadershipTransfer {
      *     gives the reason
      */
     CompletableFuture<HandOffResult> handOff(int target);
+
+    /** Transfers the leadership to the most suitable follower, as {@link #handOff(int)} does for a given node. */
+    default CompletableFuture<HandOffResult> handOff() {
+        return handOff(0);
+    }
 }

@@ -233,7 +233,7 @@ class ComponentsIT {
         second.getBean(Election.class).awaitLeader(Duration.ofMinutes(5));
         hang("stop a");
         var transfer = CompletableFuture.supplyAsync(
-                () -> first.getBean(LeadershipTransfer.class).handOff(0).join(), task -> new Thread(task).start());
+                () -> first.getBean(LeadershipTransfer.class).handOff().join(), task -> new Thread(task).start());
         expect("stop a");
         assertThat(events.poll(1500, TimeUnit.MILLISECONDS)).isNull();
         assertThat(first.getBean(Election.class).isLeader()).isTrue();
@@ -241,7 +241,7 @@ class ComponentsIT {
         transfer.get();
         // the follower may not be ready yet
         await(() -> {
-            first.getBean(LeadershipTransfer.class).handOff(0).get();
+            first.getBean(LeadershipTransfer.class).handOff().get();
             return second.getBean(Consumer.class).isRunning();
         });
     }
@@ -255,7 +255,7 @@ class ComponentsIT {
                 "regente.lease=2m");
         expect("start a");
         HandOffResult result =
-                context.getBean(LeadershipTransfer.class).handOff(0).get();
+                context.getBean(LeadershipTransfer.class).handOff().get();
         assertThat(result.done()).isFalse();
         assertThat(result.reason()).contains("regente.open-port", "regente.key");
         assertThat(events).isEmpty();
@@ -269,7 +269,7 @@ class ComponentsIT {
         // on a busy machine a transfer may give up before the stop has begun
         await(() -> {
             HandOffResult result =
-                    context.getBean(LeadershipTransfer.class).handOff(0).get();
+                    context.getBean(LeadershipTransfer.class).handOff().get();
             assertThat(result.done()).isFalse();
             assertThat(result.reason()).contains("is still running", "Consumer");
             return events.contains("stop a");
