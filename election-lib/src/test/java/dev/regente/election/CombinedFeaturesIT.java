@@ -1,5 +1,6 @@
 package dev.regente.election;
 
+import static dev.regente.election.AwaitElection.awaitExplanation;
 import static dev.regente.election.AwaitElection.awaitState;
 import static dev.regente.election.AwaitElection.awaitVoters;
 import static dev.regente.support.Await.await;
@@ -34,7 +35,7 @@ class CombinedFeaturesIT {
 
     @BeforeEach
     void chooseAddresses() throws IOException {
-        peers = List.of(LoopbackPorts.peers(3).split(","));
+        peers = List.of(LoopbackPorts.peers(4).split(","));
     }
 
     @AfterEach
@@ -55,6 +56,10 @@ class CombinedFeaturesIT {
         Election election = node.build().start();
         running.put(election.config().self().number(), election);
         return election;
+    }
+
+    private String address(int id) {
+        return peers.get(id - 1).split("=", 2)[1];
     }
 
     private void stop(int... ids) {
@@ -89,6 +94,22 @@ class CombinedFeaturesIT {
     }
 
     @Test
+    void nodeThatBeganWithABackupCanStillReplaceItsDiskInAChangedCluster() throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            start(node(id, 3));
+        }
+        awaitVoters(List.copyOf(running.values()));
+        running.get(3).members().add(4, address(4) + "/observer", step -> {});
+        stop(1);
+        awaitExplanation(start(node(1, 3).data(directory.resolve("new")).restored()), "nodes 2 and 3");
+        stop(1);
+
+        start(node(1, 3).data(directory.resolve("new")).restored().replacesLostDisk(false));
+
+        awaitVoters(List.copyOf(running.values()));
+    }
+
+    @Test
     void restoredVoterRepeatsNoTokenOfAListThatItsOnlyPeerHasMissed() throws Exception {
         // The long timeout lets node 2 lead on for a while without node 1.
         start(node(1, 2).safety(Safety.TOKENS).timeout(LONGER_THAN_THE_TEST).priority(ElectionBuilder.NEVER));
@@ -111,7 +132,7 @@ class CombinedFeaturesIT {
     }
 
     private void addThirdVoterWithoutTheFirst(Election leader) throws Exception {
-        String address = peers.get(2).substring("3=".length());
+        String address = address(3);
         leader.members().add(3, address + "/observer", step -> {});
         stop(1);
         start(node(3, 2).peers(peers.get(2) + "/observer").safety(Safety.TOKENS).timeout(LONGER_THAN_THE_TEST));

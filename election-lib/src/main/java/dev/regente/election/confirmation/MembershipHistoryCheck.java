@@ -116,10 +116,13 @@ final class MembershipHistoryCheck {
     boolean mayAdopt(NodeId from, ElectionMessage message) {
         Long known = peers.findIdentity(from);
         boolean isStranger = isOwnDiskAdmitted() && known != null && known != message.identity();
+        // An operator who replaces this disk wants it to join the cluster that it has met, after all.
+        TermRecord.Disk disk = voter.termRecord().disk();
+        boolean joinsEarlierCluster = disk.replacing() && !disk.returned();
         return !isEnforced
                 || !(isStranger
                         || knowAnotherDisk.contains(from)
-                        || isOfEarlierCluster(message)
+                        || (isOfEarlierCluster(message) && !joinsEarlierCluster)
                         || mayPredateRestore(from, message));
     }
 

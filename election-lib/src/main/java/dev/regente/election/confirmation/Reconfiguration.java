@@ -150,6 +150,10 @@ final class Reconfiguration {
             if (each.identity() != 0 && (isNewVoter || isOtherDisk)) {
                 admitDiskOf(each);
             }
+            if (isNewVoter && node.enforces(Rule.LEASE_GRANTED_BEFORE_CHANGE)) {
+                // If it has been a voter before, its last acknowledgement may stem from a disk that it has lost since.
+                leader.discardAcks(each.id());
+            }
         }
         announceMembers(next);
         for (NodeId each : node.connectedPeers()) {

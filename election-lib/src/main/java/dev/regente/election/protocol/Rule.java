@@ -124,7 +124,7 @@ public enum Rule {
     MEMBERS_STORED_BEFORE_CHANGE(14),
     /**
      * R14: at the level {@code leased}, before a change of voters, a majority of the present voters has granted what
-     * remains of the leader's lease.
+     * remains of the leader's lease. What a new voter granted during an earlier membership does not count.
      */
     LEASE_GRANTED_BEFORE_CHANGE(14),
     /** R14: a new leader stores the member list again with its own term. */

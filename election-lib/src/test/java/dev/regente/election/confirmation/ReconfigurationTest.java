@@ -36,8 +36,10 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.ElectionNotice.Revoked;
 import dev.regente.election.protocol.History;
 import dev.regente.election.protocol.RecordedEffects.Sent;
+import dev.regente.election.protocol.Rule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +109,22 @@ class ReconfigurationTest {
         node.acknowledge(2, 2);
         assertThat(change(voters("1 2 3"))).isEmpty();
         assertThat(node.kernel.termRecord().collectRemovedMembers()).containsExactly(NodeId.of(4));
+    }
+
+    /** The new disk has no barrier, so a lease that rested on the old disk's acknowledgement would protect nothing. */
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void nodeThatIsAddedAgainHasAcknowledgedNothing(boolean hasRule, boolean counts) {
+        node.removed = hasRule ? Set.of() : Set.of(Rule.LEASE_GRANTED_BEFORE_CHANGE);
+        leadWithStoredMembers();
+        assertThat(change(voters("2 3"))).isEmpty();
+        node.acknowledge(2, 2);
+        List<Configuration.Member> withNewDisk = new ArrayList<>(voters("2 3"));
+        withNewDisk.add(new Configuration.Member(N1, Roster.Role.VOTER, 0, "host1", 11));
+
+        assertThat(change(withNewDisk)).isEmpty();
+
+        assertThat(node.kernel.isAcknowledgedBy(N1, node.effects.now())).isEqualTo(counts);
     }
 
     @Test
