@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.protocol.Rule;
+import dev.regente.sim.core.Violation;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +50,27 @@ class FormerFailuresTest {
             })
     void falseAlarmIsGone(long seed) {
         draw(seed).check(new CheckedElection(Set.of()));
+    }
+
+    @Test
+    void noticeThatOvertakesTheGreetingIsAStatedException() {
+        Scenario scenario = ScenarioYaml.read("notice", """
+                until: 9s
+                cluster: { nodes: 3 }
+                network: { reorder: true }
+                faults:
+                  - { at: 0s, match: GREETING 1->2, nth: 1, do: delay 1500ms }
+                  - { at: 0s, match: REPLACE-REFUSED 2->1, do: delay 1s }
+                  - { at: 1s, crash: 1, for: 10ms }
+                  - { at: 2s, crash: 1, for: 10ms }
+                  - { at: 2s, wipe: 1 }
+                  - { at: 2s, match: GREETING 2->1, do: drop, for: 1s }
+                """);
+
+        ScenarioRun.Outcome outcome = new ScenarioRun(new CheckedElection(Set.of()), scenario).run();
+
+        assertThat(outcome.firstFailure()).isEqualTo("none");
+        assertThat(outcome.findings()).extracting(Violation::property).contains("lost-disk-is-silent");
     }
 
     /** The shrinker tries scenarios with fewer nodes, which the election refuses if they still name the others. */

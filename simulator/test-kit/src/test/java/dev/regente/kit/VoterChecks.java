@@ -1,5 +1,7 @@
 package dev.regente.kit;
 
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.NonVoting;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
@@ -38,6 +40,9 @@ final class VoterChecks implements Checker {
 
     private record Heartbeat(NodeId to, NodeId from, long stampNanos) {}
 
+    /** A peer has told an empty disk that it knows another one. */
+    private record Warning(long disk, NodeId from) {}
+
     private final long leaseNanos;
     private final long restartLeaseNanos;
     private final boolean hasFixedMembers;
@@ -47,6 +52,7 @@ final class VoterChecks implements Checker {
     private final Map<Heartbeat, Long> arrivals = new HashMap<>();
     private final Set<Vote> released = new HashSet<>();
     private final Map<NodeId, Long> disks = new HashMap<>();
+    private final Set<Warning> warnings = new HashSet<>();
     private Assumptions assumptions;
 
     VoterChecks(Scenario scenario) {
@@ -86,6 +92,10 @@ final class VoterChecks implements Checker {
             forgetVoteThatCannotCount(o.node(), world);
         } else if (o.event() instanceof Event.Asked<?> asked && asked.ask() instanceof ElectionAsk.Replace) {
             disks.remove(o.node());
+        } else if (takesNoticeForLostDisk(o, world)) {
+            disks.remove(o.node());
+            world.finding(
+                    "lost-disk-is-silent", o.node(), "outside the assumptions: a notice for the lost disk came first");
         }
         if (o.message() instanceof ElectionMessage message
                 && message.body() instanceof ElectionMessage.Heartbeat beat) {
@@ -109,6 +119,25 @@ final class VoterChecks implements Checker {
                 released.add(new Vote(resigned.term(), o.node()));
             }
         }
+    }
+
+    /** The stated exception: the empty disk hears of an old copy before the sender has said that it knows another disk. */
+    private boolean takesNoticeForLostDisk(Occurrence o, World world) {
+        if (!(o.message() instanceof ElectionMessage message) || o.kind() != Occurrence.Kind.RECEIVED) {
+            return false;
+        }
+        long disk = world.disk(o.node()).identity();
+        if (disks.getOrDefault(o.node(), disk) == disk) {
+            return false;
+        }
+        NonVoting why =
+                world.kernel(o.node(), LeaderView.PART, ElectionKernel.class).findObstacle();
+        if (why != null && why.cause() == NonVoting.Cause.UNKNOWN) {
+            why.nodes().forEach(each -> warnings.add(new Warning(disk, each)));
+        }
+        return !warnings.contains(new Warning(disk, o.from()))
+                && message.body() instanceof ElectionMessage.ReplaceRefused
+                && o.explanations().stream().anyMatch(each -> each.key().equals(ElectionKernel.RETURNED_FROM_COPY));
     }
 
     private static long readPromisedTerm(NodeId node, World world) {

@@ -1,8 +1,10 @@
 package dev.regente.sim.election;
 
+import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.Configuration;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +29,12 @@ final class DiskAssumptions implements Checker {
 
     /** What each node had on its disk when it last crashed. */
     private final Map<NodeId, Optional<TermRecord>> atCrash = new TreeMap<>();
+    /** The nodes that were wiped while a majority of the first voters was new, each with the number of new voters. */
+    private final Map<NodeId, Long> mayFoundAgain = new TreeMap<>();
+    /** The nodes whose restored or replaced disks are asking for their admission. */
+    private final Set<NodeId> asking = new TreeSet<>();
+
+    private long highestSkippedTo;
 
     DiskAssumptions(List<NodeId> firstVoters, Predicate<NodeId> wasOnlyVoter, Assumptions assumptions) {
         this.firstVoters = Set.copyOf(firstVoters);
@@ -42,7 +51,21 @@ final class DiskAssumptions implements Checker {
             Optional<TermRecord> now = readRecord(node, world);
             if (!now.equals(atCrash.get(node))) {
                 checkStaleOnlyVoter(node, now);
-                checkSecondCluster(node, now, world);
+                noteIfMajorityIsNew(node, now, world);
+            }
+        } else if (occurrence.event() != null
+                && ElectionProgram.PART.equals(occurrence.part())
+                && world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel) {
+            if (mayFoundAgain.containsKey(node)) {
+                checkSecondCluster(node, kernel);
+            }
+            TermRecord record = kernel.termRecord();
+            if (record.disk().replacing()) {
+                asking.add(node);
+            } else if (asking.remove(node)
+                    && record.disk().admitted()
+                    && occurrence.kind() != Occurrence.Kind.STARTED) {
+                checkTwoVoters(node, record, world);
             }
         }
     }
@@ -60,15 +83,59 @@ final class DiskAssumptions implements Checker {
     }
 
     /** A voter that was never admitted is as new as a wiped one, so the two can form a cluster. */
-    private void checkSecondCluster(NodeId node, Optional<TermRecord> record, World world) {
+    private void noteIfMajorityIsNew(NodeId node, Optional<TermRecord> record, World world) {
         long fresh = firstVoters.stream()
                 .filter(each -> !wasAdmitted(readRecord(each, world)))
                 .count();
         if (record.isEmpty() && wasAdmitted(atCrash.get(node)) && 2 * fresh > firstVoters.size()) {
-            assumptions.markBroken(
-                    Assumption.MAJORITY_OF_DISKS,
-                    fresh + " of " + firstVoters.size() + " voters lost their disks or had never been admitted");
+            mayFoundAgain.put(node, fresh);
         }
+    }
+
+    private void checkSecondCluster(NodeId node, ElectionKernel kernel) {
+        if (kernel.isAdmitted()) {
+            long fresh = mayFoundAgain.remove(node);
+            // A replacement takes over the term of the others; a founder begins without one.
+            if (kernel.termRecord().promisedTerm() == 0) {
+                markDisksLost(
+                        fresh + " of " + firstVoters.size() + " voters lost their disks or had never been admitted");
+            }
+        }
+    }
+
+    /** Checks the three cases that remain when a restored or replaced disk has asked the only other voter. */
+    private void checkTwoVoters(NodeId node, TermRecord admitted, World world) {
+        Configuration pair = admitted.configuration();
+        if (pair == null || pair.voters().size() != 2) {
+            return;
+        }
+        String disk = "the disk of " + node + ", one of two voters, ";
+        if (admitted.promisedTerm() < highestSkippedTo + TermRecord.Disk.LEAP / 2 && highestSkippedTo > 0) {
+            markDisksLost(disk + "skipped to the same terms as an earlier one");
+        }
+        highestSkippedTo = Math.max(highestSkippedTo, admitted.promisedTerm());
+        for (NodeId other : world.nodes()) {
+            TermRecord unasked = readRecord(other, world).orElse(null);
+            Configuration theirs = unasked == null ? null : unasked.configuration();
+            if (pair.voters().contains(other)
+                    || theirs == null
+                    || !theirs.voters().contains(other)) {
+                continue;
+            }
+            long outside = theirs.voters().stream()
+                    .filter(each -> !pair.voters().contains(each))
+                    .count();
+            if (theirs.id().compareTo(pair.id()) > 0
+                    && 2 * outside > theirs.voters().size()) {
+                markDisksLost(disk + "missed a list that needs neither of them");
+            } else if (unasked.leaseNanos() > admitted.leaseNanos()) {
+                markDisksLost(disk + "does not know the longer lease of " + other);
+            }
+        }
+    }
+
+    private void markDisksLost(String why) {
+        assumptions.markBroken(Assumption.MAJORITY_OF_DISKS, why);
     }
 
     private static boolean wasAdmitted(Optional<TermRecord> record) {

@@ -41,9 +41,12 @@ final class LateMessages implements Checker {
         }
     }
 
-    /** Returns how much longer an election may take that began at the given time: one timeout for each such message. */
-    long computeDelaySince(long startNanos) {
-        return findSince(startNanos).count() * scenario.cluster().timeoutNanos();
+    /** Returns the time for an election that began at {@code startNanos}: one more timeout for each such message, up to twice the bound. */
+    long extendBound(long boundNanos, long startNanos) {
+        return boundNanos
+                + Math.min(
+                        boundNanos,
+                        findSince(startNanos).count() * scenario.cluster().timeoutNanos());
     }
 
     /** Returns whether there were as many such messages from or to the leader as a lease has rounds of heartbeats. */

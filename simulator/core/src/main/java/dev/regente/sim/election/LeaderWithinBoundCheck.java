@@ -41,8 +41,7 @@ public final class LeaderWithinBoundCheck implements Checker {
         long since = Math.max(ledNanos, disturbances.lastDisturbanceNanos());
         if (ElectionChecks.isLeaderNow(node, world)) {
             ledNanos = now;
-        } else if (now - since > boundNanos
-                && now - since > boundNanos + disturbances.lateMessages.computeDelaySince(since)) {
+        } else if (now - since > boundNanos && now - since > disturbances.lateMessages.extendBound(boundNanos, since)) {
             for (NodeId each : world.nodes()) {
                 if (disturbances.couldLead(each, world)) {
                     reported = !disturbances.mayExcuseTemporarily();

@@ -177,6 +177,37 @@ class CombinedFeaturesTest {
     }
 
     @Test
+    void nodesThatNeverElectAreBlamedOnALossyNetworkToo() {
+        ScenarioRun.Outcome outcome = run(ScenarioYaml.read("lossy", """
+                until: 20s
+                cluster: { nodes: 5 }
+                network: { loss: 10% }
+                faults: [{ at: 0s, match: VOTE any->any, do: corrupt }]
+                """));
+
+        assertThat(outcome.findings()).extracting(Violation::property).contains("leader-within-bound");
+    }
+
+    @Test
+    void listThatNeedsNeitherOfTwoVotersIsOutsideTheAssumptions() {
+        ScenarioRun.Outcome outcome = run(ScenarioYaml.read("two clusters", """
+                until: 14s
+                cluster: { nodes: 5 }
+                faults:
+                  - { at: 0s, members: [1, 2] }
+                  - { at: 1s, members: [1, 2, 3] }
+                  - { when: explained(members), times: 6, crash: 1, for: 7s }
+                  - { at: 2s, members: [2, 3, 4, 5] }
+                  - { at: 4s, members: [3, 4, 5] }
+                  - { at: 7s, partition: [[1, 2], [3, 4, 5]] }
+                  - { at: 7500ms, restore: 2, to: 7s ago }
+                """));
+
+        assertThat(outcome.firstFailure()).isEqualTo("none");
+        assertThat(outcome.findings().get(0).detail()).contains("missed a list that needs neither of them");
+    }
+
+    @Test
     void lostDiskAndLateStarterAreOutsideTheAssumptions() {
         ScenarioRun.Outcome outcome = run(ScenarioYaml.read("second cluster", """
                 until: 5s
