@@ -104,7 +104,7 @@ class CombinedFeaturesIT {
         awaitExplanation(start(node(1, 3).data(directory.resolve("new")).restored()), "nodes 2 and 3");
         stop(1);
 
-        start(node(1, 3).data(directory.resolve("new")).restored().replacesLostDisk(false));
+        start(node(1, 3).data(directory.resolve("new")).restored().replacesLostDisk());
 
         awaitVoters(List.copyOf(running.values()));
     }
