@@ -250,16 +250,15 @@ final class Admission {
     }
 
     /**
-     * Repeats the requests of a replacement after this node has adopted a newer member list. That list may name further
+     * Repeats the requests for admission after this node has adopted a newer member list. That list may name further
      * voters. And if this node had no vote until now, it has stopped repeating its requests.
      */
     void askAgainAfterChange() {
         boolean hasBegun = replacing && voter.termRecord().disk().replacing();
-        if (isNonVoting() && hasBegun && node.enforces(Rule.ASK_AGAIN_AFTER_CHANGE)) {
+        boolean isNew = !replacing && !voter.termRecord().disk().replacing();
+        if (isNonVoting() && (hasBegun || isNew) && node.enforces(Rule.ASK_AGAIN_AFTER_CHANGE)) {
             resendRequests();
-        } else if (isNonVoting() && !replacing && protectsWrites) {
-            // A new disk may have got its vote only now, or may have waited only for a voter that was removed.
-            resendRequests();
+            // A new disk may have waited only for a voter that was removed.
             admitIfPeersKnowThisDisk();
         }
     }
@@ -359,6 +358,11 @@ final class Admission {
                 // then.
                 requestRecordsOfOwnVotes();
                 completeReplacementIfAccepted();
+            } else if (knownToAll && mayMissTermsOfOtherLists(knowThisDisk)) {
+                // The only other voter may never have met a lost disk that has voted with a third one.
+                long highestPromise = skipTerms(0);
+                voter.admitWithVotesAboveTerm(highestPromise, node.settings().barrierNanos());
+                announceAdmission(highestPromise);
             } else {
                 replacing = false;
                 voter.admit();
@@ -542,16 +546,26 @@ final class Admission {
      */
     private long computeHighestForgottenTerm() {
         long answered = accepted.values().stream().reduce(0L, Math::max);
-        Configuration members = voter.termRecord().configuration();
-        if (members == null || !node.enforces(Rule.ABOVE_TERMS_OF_OTHER_LISTS)) {
-            return isRestoredFromCopy() && accepted.isEmpty() ? voter.promisedTerm() + TermRecord.Disk.LEAP : answered;
+        if (mayMissTermsOfOtherLists(accepted.keySet())) {
+            return skipTerms(answered);
         }
-        // The voters before and after the present ones may have won terms too. Only a majority of the present voters is
-        // sure to include a node of each of their majorities, and one of two voters is no majority.
-        if (node.otherVoters().stream().filter(accepted::containsKey).count() >= node.quorum()) {
-            return answered;
-        }
-        return Math.max(answered, Math.max(voter.promisedTerm(), members.term())) + TermRecord.Disk.LEAP;
+        return isRestoredFromCopy() && accepted.isEmpty() ? voter.promisedTerm() + TermRecord.Disk.LEAP : answered;
+    }
+
+    /**
+     * Returns whether the voters before or after the present ones may have won a term that none of these nodes knows.
+     * Only a majority of the present voters is sure to share a node with their majorities, and one of two is no majority.
+     */
+    private boolean mayMissTermsOfOtherLists(Collection<NodeId> answered) {
+        return voter.termRecord().configuration() != null
+                && node.enforces(Rule.ABOVE_TERMS_OF_OTHER_LISTS)
+                && node.otherVoters().stream().filter(answered::contains).count() < node.quorum();
+    }
+
+    private long skipTerms(long answeredTerm) {
+        long stored = Math.max(
+                voter.promisedTerm(), voter.termRecord().configuration().term());
+        return Math.max(answeredTerm, stored) + TermRecord.Disk.LEAP;
     }
 
     /**

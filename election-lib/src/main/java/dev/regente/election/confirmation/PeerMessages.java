@@ -143,6 +143,15 @@ final class PeerMessages {
             if (isNewBoot && greeting.promisedTerm() < roles.findTermOfVoteFrom(from)) {
                 disks.handleForgottenVote(from, message.boot(), roles.findTermOfVoteFrom(from));
             }
+            // Like an answer to a restored disk, a peer's consent to this disk counts only once both have the same
+            // list.
+            boolean isEarlyConsent = newer > 0
+                    && greeting.knownIdentity() == node.identity()
+                    && node.enforces(Rule.ABOVE_TERMS_OF_OTHER_LISTS);
+            roles.observeTerm(greeting.promisedTerm());
+            if (!isEarlyConsent) {
+                admission.handleGreeting(from, greeting);
+            }
             handleGreeting(from, greeting, isNewBoot);
         } else if (!(body instanceof VoterAnswer answer) || answer.toBoot() == node.boot()) {
             if (body instanceof HeartbeatAck ack) {
@@ -284,8 +293,6 @@ final class PeerMessages {
     }
 
     private void handleGreeting(NodeId from, Greeting greeting, boolean isNewBoot) {
-        roles.observeTerm(greeting.promisedTerm());
-        admission.handleGreeting(from, greeting);
         if (isNewBoot) {
             // Greet again, because this node's first greeting may have arrived before the peer had started.
             sendGreeting(from);

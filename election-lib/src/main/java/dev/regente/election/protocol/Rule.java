@@ -105,11 +105,11 @@ public enum Rule {
      */
     PEERS_REMEMBER(13),
     /**
-     * R13: a restored or replaced disk votes in no term that an earlier or a later list of voters may have won. It counts
+     * R13: a new, restored or replaced disk votes in no term that an earlier or a later list of voters may have won. It counts
      * no answer that names a newer list, and skips a million terms if the answers do not come from a majority.
      */
     ABOVE_TERMS_OF_OTHER_LISTS(13),
-    /** R13: a restored or replaced disk that waits for its admission asks the voters again when the members change. */
+    /** R13: a disk that waits for its admission asks the voters again when the members change. */
     ASK_AGAIN_AFTER_CHANGE(13),
     /** R13: an empty disk ignores the notice of a restore if the sender knows another disk under this node's id. */
     NOTICE_ONLY_FOR_KNOWN_DISK(13),

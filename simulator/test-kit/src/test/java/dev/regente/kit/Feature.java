@@ -46,34 +46,34 @@ enum Feature {
                             "cluster.lease=" + (grows ? "500ms" : longer),
                             "cluster.settings.restart-lease=" + (grows ? longer : "500ms"));
         }
-        if (features.containsAll(Set.of(MEMBER_CHANGE, RESTORED_DISK)) && random.nextInt(3) == 0) {
+        boolean losesVotes = features.contains(LOST_DISK) || features.contains(RESTORED_DISK);
+        if (features.contains(MEMBER_CHANGE) && losesVotes && random.nextInt(3) == 0) {
             scenarios = scenarios
                     .faults(FaultKind.CRASH, FaultKind.PARTITION)
-                    .set("faults=" + drawRestoreAfterRemoval(nodes, random));
+                    .set("faults=" + drawDiskFaultAfterRemoval(features, nodes, random));
         } else if (features.contains(MEMBER_CHANGE)) {
             scenarios = scenarios.set("faults=" + drawMembers(nodes, random));
         }
         return scenarios.draw(seed);
     }
 
-    /** One link is cut for long, so that a voter can miss a whole term. Meanwhile a voter is removed, and a disk is restored. */
-    private static String drawRestoreAfterRemoval(int nodes, Random random) {
+    /** One link is cut for long, so that a voter can miss a whole term. Meanwhile a voter is removed, and a disk is restored or lost. */
+    private static String drawDiskFaultAfterRemoval(Set<Feature> features, int nodes, Random random) {
         List<Integer> ids = new ArrayList<>(List.of(1, 2, 3));
         Collections.shuffle(ids, random);
         int removal = 500 + random.nextInt(3_000);
-        int restore = removal + 100 + random.nextInt(1_500);
-        String first = nodes == 3 ? "" : "{ at: 0s, members: [1, 2, 3] }, ";
-        return "[%s{ at: 0s, cut: %d--%d, for: %dms }, { at: %dms, members: %s }, { at: %dms, restore: %d, to: %dms ago }]"
-                .formatted(
-                        first,
-                        ids.get(0),
-                        ids.get(1),
-                        restore + random.nextInt(500),
-                        removal,
-                        ids.subList(0, 2),
-                        restore,
-                        1 + random.nextInt(3),
-                        restore - random.nextInt(restore) / (1 + random.nextInt(20)));
+        int at = removal + 100 + random.nextInt(1_500);
+        int node = 1 + random.nextInt(3);
+        List<String> faults = new ArrayList<>(nodes == 3 ? List.of() : List.of("{ at: 0s, members: [1, 2, 3] }"));
+        faults.add("{ at: 0s, cut: %d--%d, for: %dms }".formatted(ids.get(0), ids.get(1), at + random.nextInt(500)));
+        faults.add("{ at: %dms, members: %s }".formatted(removal, ids.subList(0, 2)));
+        if (features.contains(RESTORED_DISK)) {
+            int age = at - random.nextInt(at) / (1 + random.nextInt(20));
+            faults.add("{ at: %dms, restore: %d, to: %dms ago }".formatted(at, node, age));
+        } else {
+            faults.add("{ at: %1$dms, crash: %2$d, for: 10ms }, { at: %1$dms, wipe: %2$d }".formatted(at, node));
+        }
+        return faults.toString();
     }
 
     /** The cluster begins with any number of voters, and changes to one, two or all of the nodes. */

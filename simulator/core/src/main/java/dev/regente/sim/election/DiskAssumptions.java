@@ -31,7 +31,7 @@ final class DiskAssumptions implements Checker {
     private final Map<NodeId, Optional<TermRecord>> atCrash = new TreeMap<>();
     /** The nodes that were wiped while a majority of the first voters was new, each with the number of new voters. */
     private final Map<NodeId, Long> mayFoundAgain = new TreeMap<>();
-    /** The nodes whose restored or replaced disks are asking for their admission. */
+    /** The nodes whose disks are asking for their admission. */
     private final Set<NodeId> asking = new TreeSet<>();
 
     private long highestSkippedTo;
@@ -60,10 +60,10 @@ final class DiskAssumptions implements Checker {
                 checkSecondCluster(node, kernel);
             }
             TermRecord record = kernel.termRecord();
-            if (record.disk().replacing()) {
+            if (!record.disk().admitted()) {
                 asking.add(node);
             } else if (asking.remove(node)
-                    && record.disk().admitted()
+                    && record.promisedTerm() >= TermRecord.Disk.LEAP
                     && occurrence.kind() != Occurrence.Kind.STARTED) {
                 checkTwoVoters(node, record, world);
             }
@@ -103,7 +103,7 @@ final class DiskAssumptions implements Checker {
         }
     }
 
-    /** Checks the three cases that remain when a restored or replaced disk has asked the only other voter. */
+    /** Checks the three cases that remain when a disk skips terms because it has asked the only other voter. */
     private void checkTwoVoters(NodeId node, TermRecord admitted, World world) {
         Configuration pair = admitted.configuration();
         if (pair == null || pair.voters().size() != 2) {

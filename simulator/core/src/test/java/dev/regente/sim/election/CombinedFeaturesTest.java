@@ -70,6 +70,14 @@ class CombinedFeaturesTest {
                           - { at: 2s, members: [1, 3] }
                           - { at: 2800ms, restore: 3, to: 2700ms ago }
                         """),
+                restore("the only other voter has never met the lost disk", 3, """
+                          - { at: 0s, cut: 1--3, for: 5s }
+                          - { at: 2s, members: [1, 3] }
+                          - { at: 4s, crash: 2 }
+                          - { at: 4500ms, crash: 1, for: 10ms }   # it forgets the terms of which it has only heard
+                          - { at: 2800ms, crash: 3, for: 2s }
+                          - { at: 2800ms, wipe: 3 }
+                        """),
                 restore("the restored voter adopts a removal that was never completed", 3, """
                           - { at: 2s, members: [1, 3] }
                           - { when: explained(members), times: 4, partition: [[3], [1, 2]], for: 1900ms }
