@@ -148,7 +148,10 @@ final class ForceAloneCommand implements Callable<Integer> {
                 && sales.filter(StoredSales::isEmpty).isPresent()) {
             throw new RefusedException(
                     data + " has replaced a lost directory, but has never followed a leader and holds"
-                            + " no log entry, so it lacks all sales: choose a node that has them, or restore a backup");
+                            + " no log entry, so it lacks all sales: choose a node that has them, or restore a backup"
+                            + (StoredSales.hasDatabase(data)
+                                    ? ""
+                                    : ". Only if the server keeps its sales in --store, run 'regente node force-alone' instead"));
         }
         List<Member> members = listMembers(node);
         Member self = findSelf(node, members);

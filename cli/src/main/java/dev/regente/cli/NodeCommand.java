@@ -168,7 +168,9 @@ public final class NodeCommand implements Callable<Integer> {
             }
             int status =
                     new DiskReplacement(election, hasExistingVotes::get, System.out, System.err).awaitReplacement();
-            status = status == ExitCode.OK ? markUnusedReplacement() : status;
+            if (status == ExitCode.OK) {
+                markUnusedReplacement();
+            }
             changeDataFilesOwner(node.data, "regente node replace");
             return status;
         }
@@ -189,12 +191,12 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    private int markUnusedReplacement() {
+    /** The replacement holds without the mark, for example if a service has started on the directory at once. */
+    private void markUnusedReplacement() {
         try (StoppedNode replaced = new StoppedNode(node.data)) {
             replaced.markUnusedReplacement();
-            return ExitCode.OK;
         } catch (StorageException e) {
-            return reportFailure(e.getMessage(), ExitCode.SOFTWARE);
+            System.err.println("warning: the disk was replaced, but cannot be opened again: " + e.getMessage());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.regente.cli;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.members.StoppedNode;
 import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.sales.database.DatabaseCopier;
@@ -189,16 +190,38 @@ class DirectoryStatesIT {
         assertThat(force(command, prepare(state)).output()).contains("has never followed a leader");
     }
 
+    @Test
+    void serverWithAStoreIsToldHowToForceAnUnusedReplacement() throws Exception {
+        Path data = prepare("replaced");
+        assertThat(force("server", data).output()).contains("--store, run 'regente node force-alone'");
+        assertThat(force("node", data).status()).isZero();
+        assertThat(force("server", prepare("copying")).output()).doesNotContain("--store");
+    }
+
     /** Whether {@code node replace} gets a heartbeat before it ends is chance, so this one has surely followed. */
     @Test
     void leaderThatOnlyTheReplacingProcessHasFollowedDoesNotCount() throws Exception {
         Path data = copy(root.resolve("stopped"), newPath(), "meta|marks.*|election.*|voters.*|replica.*");
+        TermRecord before;
         try (StoppedNode node = new StoppedNode(data)) {
             assertThat(node.votes().isUnusedReplacement()).isFalse();
+            before = node.votes().elections().get(0);
             node.markUnusedReplacement();
         }
         try (StoppedNode node = new StoppedNode(data)) {
             assertThat(node.votes().isUnusedReplacement()).isTrue();
+            assertThat(node.votes().elections().get(0).toValue())
+                    .as("the promised term, the acknowledgement and the barrier stay")
+                    .isEqualTo(new TermRecord(
+                                    before.promisedTerm(),
+                                    null,
+                                    before.ackedTerm(),
+                                    before.ackedLeader(),
+                                    before.leaseNanos(),
+                                    before.disk(),
+                                    before.configuration(),
+                                    before.conflicts())
+                            .toValue());
         }
         assertThat(force("server", data).status()).as("its log has entries").isZero();
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param promisedTerm the highest term in which this node has voted or acknowledged, 0 if none. It supports no lower
  *     term
- * @param promisedTo the candidate that got the vote in that term; never cleared without raising the term
+ * @param promisedTo the only candidate that may get the vote in that term; null if none may
  * @param ackedTerm the highest term in which this node has acknowledged a leader. A vote sets it in advance, so
  *     that acknowledging the winner's first heartbeat needs no second write
  * @param ackedLeader the leader acknowledged in that term; overwritten, but never cleared
@@ -212,9 +212,12 @@ public record TermRecord(
         return new TermRecord(term, null, 0, null, barrierNanos, disk.asAdmitted(), configuration, kept);
     }
 
-    /** Returns this record as a replacement begins with it: with the term, in which it cannot vote, but with no leader. */
-    public TermRecord withoutLeader() {
-        return new TermRecord(promisedTerm, null, 0, null, leaseNanos, disk, configuration, conflicts);
+    /**
+     * Returns a record that refuses every vote in its term, even a repeated one, and is otherwise the same. The next vote
+     * or acknowledgement sets {@link #promisedTo} again.
+     */
+    public TermRecord withoutRepeatableVote() {
+        return new TermRecord(promisedTerm, null, ackedTerm, ackedLeader, leaseNanos, disk, configuration, conflicts);
     }
 
     /** Returns the identities of the disks that this node knows of these peers. */

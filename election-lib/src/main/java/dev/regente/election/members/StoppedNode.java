@@ -94,11 +94,11 @@ public final class StoppedNode implements AutoCloseable {
     }
 
     /**
-     * Forgets a leader that the process which has replaced the disk happened to acknowledge, so that the directory is
-     * {@linkplain StoredVotes#isUnusedReplacement unused} until its node has run. A later replacement would forget as much.
+     * Makes the directory {@linkplain StoredVotes#isUnusedReplacement unused} until its node follows a leader, even if the
+     * process that has replaced the disk happened to acknowledge one. That acknowledgement stays binding (R3, R5).
      */
     public void markUnusedReplacement() throws StorageException {
-        rewriteElections((each, votes) -> votes.withoutLeader());
+        rewriteElections((each, votes) -> votes.withoutRepeatableVote());
     }
 
     private void rewriteElections(BiFunction<Store, TermRecord, TermRecord> change) throws StorageException {

@@ -27,13 +27,14 @@ public record StoredVotes(NodeId id, FoundingRecord founding, List<TermRecord> e
         return founding.lineage().isForced() && founding.voters().isOnly(id);
     }
 
-    /** Returns whether the directory has replaced a lost one, and has only taken over the other voters' term since. */
+    /**
+     * Returns whether the directory has replaced a lost one, and has only taken over the other voters' term since. A
+     * directory that has returned from a copy does that too, but has raised its boot number.
+     */
     public boolean isUnusedReplacement() {
         return findVotedTerm() > 0
                 && !wasForced()
-                && elections.stream()
-                        .allMatch(each ->
-                                each.ackedLeader() == null && each.disk().copy() == 0);
+                && elections.stream().allMatch(each -> each.promisedTo() == null && each.boot() < TermRecord.Disk.LEAP);
     }
 
     /** Returns the highest term in which any election of this node has voted. */

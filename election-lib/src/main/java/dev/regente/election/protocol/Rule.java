@@ -15,9 +15,7 @@ public enum Rule {
      * vote.
      */
     ABOVE_ALL_SEEN(1),
-    /**
-     * R1: a voter gives its vote in each term to one candidate only: {@code promisedTo} is never cleared within a term.
-     */
+    /** R1: a voter gives its vote in each term to one candidate only, the one that {@code promisedTo} names. */
     PROMISE_ONCE(1),
     /** R1: a voter sends its vote only after the vote is durable. */
     PROMISE_DURABLE(1),
