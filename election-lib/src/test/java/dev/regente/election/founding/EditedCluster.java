@@ -134,6 +134,7 @@ final class EditedCluster {
         if (node != null) {
             note("stop " + machine);
             List.copyOf(node.links.values()).forEach(node::disconnect);
+            invariants.onStopped();
         }
     }
 

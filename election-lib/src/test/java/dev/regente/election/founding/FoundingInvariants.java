@@ -10,6 +10,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.members.StoredVotes;
 import dev.regente.election.protocol.Configuration.Member;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -32,7 +33,10 @@ final class FoundingInvariants {
         DROPPED_VOTERS_LED,
         /** A second cluster was founded, and not told apart from a restored one, which has no lineage. */
         RESTORED_CLUSTER_UNNOTICED,
-        /** A restored node was no member for the forced node, so it runs on, as a node of a later restore would. */
+        /**
+         * A restored node was no member for the forced node, so it runs on, as a node of a later restore would. This only
+         * lets the operator erase that node; all promises still hold.
+         */
         RESTORED_NODE_NOT_DROPPED
     }
 
@@ -69,6 +73,9 @@ final class FoundingInvariants {
     /** The forced disk, and the disks that it knew as those of members. */
     private final Set<Disk> forcedDisks = new HashSet<>();
 
+    /** The lineages that members of a restored cluster have taken from another cluster. */
+    private final Set<Lineage> borrowed = new HashSet<>();
+
     private Lineage forced = Lineage.UNKNOWN;
     private Entry lastAcknowledged;
 
@@ -95,6 +102,15 @@ final class FoundingInvariants {
         }
     }
 
+    /** A full stop leaves nothing of a cluster without disks, so the next one is no second cluster. */
+    void onStopped() {
+        if (cluster.kind == Kind.DISKLESS && cluster.nodes().isEmpty()) {
+            members.clear();
+            Arrays.fill(lastTokens, 0);
+            exemptions.clear();
+        }
+    }
+
     /** The operator has accepted the loss of all that this disk lacks. */
     void onForced(Disk disk, StoredVotes votes, Lineage lineage) {
         forcedDisks.clear();
@@ -113,10 +129,7 @@ final class FoundingInvariants {
 
     /** Returns whether a node was forced to go on without this restored node, and cannot tell it so. */
     boolean isRestoredAndUnknownToForcedNode(EditedNode node) {
-        return node.settings.isRestored()
-                && !forced.isUnknown()
-                && Lineage.UNKNOWN.equals(members.get(node.disk))
-                && !forcedDisks.contains(node.disk);
+        return isRestoredWithoutLineage(node.disk) && !forced.isUnknown() && !forcedDisks.contains(node.disk);
     }
 
     void onDecision(EditedNode node) {
@@ -170,6 +183,15 @@ final class FoundingInvariants {
             checkFounding(node);
         }
         members.put(node.disk, lineage);
+        if (node.plan().voters().ids().stream()
+                .map(id -> cluster.disks.get(id.number()))
+                .anyMatch(this::isRestoredWithoutLineage)) {
+            borrowed.add(lineage);
+        }
+    }
+
+    private boolean isRestoredWithoutLineage(Disk disk) {
+        return Lineage.UNKNOWN.equals(members.get(disk)) && disk.declared == FoundingSettings.Disk.RESTORED;
     }
 
     private boolean isAmongNewNodes(EditedNode node) {
@@ -223,9 +245,9 @@ final class FoundingInvariants {
         if (cluster.kind != Kind.DISKLESS) {
             check(token > lastTokens[election], "tokens grow");
             Long before = lastTokensByLineage.get(election).put(lineage, token);
-            checkClustersAreToldApart(
-                    before == null || before < token || !cluster.wiped.isEmpty() || lineage.isUnknown(),
-                    "the tokens of one lineage always grow");
+            boolean grows = before == null || before < token || !cluster.wiped.isEmpty() || lineage.isUnknown();
+            cluster.check(grows || borrowed.contains(lineage), "the tokens of one lineage always grow");
+            checkClustersAreToldApart(grows, "only a second cluster shares a lineage with a restored one");
         }
         lastTokens[election] = token;
     }

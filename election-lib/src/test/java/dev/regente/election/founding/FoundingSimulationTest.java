@@ -30,9 +30,9 @@ class FoundingSimulationTest {
     private static final List<Integer> FIVE = List.of(1, 2, 3, 4, 5);
     private static final List<List<Integer>> STEPS = listSteps();
 
-    /** The share of the random runs that each exemption may excuse. Diskless nodes found anew after each full stop. */
+    /** The share of the random runs that each exemption may excuse. */
     private static final Map<Exemption, Integer> MOST_EXCUSED_PERCENT = Map.of(
-            Exemption.FOUNDED_APART, 25,
+            Exemption.FOUNDED_APART, 15,
             Exemption.DROPPED_VOTERS_LED, 5,
             Exemption.RESTORED_CLUSTER_UNNOTICED, 2,
             Exemption.RESTORED_NODE_NOT_DROPPED, 1);
@@ -159,6 +159,17 @@ class FoundingSimulationTest {
         assertHold(cluster, 1, Hold.OTHER_CLUSTER);
         roll(cluster, ONE, ONE);
         assertReady(cluster, ONE);
+    }
+
+    @Test
+    void disklessNodesFoundApartOnlyBesideARunningNode() {
+        EditedCluster cluster = found(Kind.DISKLESS, THREE, 0);
+        new RandomOperator(cluster, 0).restartAll(THREE);
+        assertReady(cluster, THREE);
+        assertThat(cluster.invariants.exemptions).isEmpty();
+        cluster.partition(Set.of(1));
+        roll(cluster, ONE, ONE);
+        assertThat(cluster.invariants.exemptions).containsExactly(Exemption.FOUNDED_APART);
     }
 
     @Test

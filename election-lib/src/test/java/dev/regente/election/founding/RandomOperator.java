@@ -303,7 +303,7 @@ final class RandomOperator {
             cluster.wipe(node.machine);
         } else if (cluster.invariants.isRestoredAndUnknownToForcedNode(node)) {
             // No log advises this, but the guarantees do.
-            cluster.invariants.exempt(Exemption.RESTORED_NODE_NOT_DROPPED);
+            cluster.reached.add("exempt " + Exemption.RESTORED_NODE_NOT_DROPPED);
             cluster.wipe(node.machine);
         } else if (hasObstacle(node, NonVoting.Cause.UNKNOWN) && cluster.wiped.contains(node.machine)) {
             replace(node, false);
