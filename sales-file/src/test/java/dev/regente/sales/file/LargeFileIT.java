@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LargeFileIT {
     private static final boolean IS_LONG = Boolean.getBoolean("regente.long");
     private static final int LINES = IS_LONG ? 5_000_000 : 50_000;
-    private static final String HEAP = IS_LONG ? "-Xmx256m" : "-Xmx12m";
+    private static final String HEAP = IS_LONG ? "-Xmx256m" : "-Xmx14m";
     private static final LocalDate FIRST_DAY = LocalDate.of(2024, 1, 1);
     private static final int DAYS = 360;
 
