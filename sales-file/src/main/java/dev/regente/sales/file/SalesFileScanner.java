@@ -80,6 +80,9 @@ final class SalesFileScanner<E extends Exception> {
     private final TotalLineDetector totals;
     private final RepeatedTableDetector tables = new RepeatedTableDetector();
 
+    /** The columns without a heading that have had no value so far, such as the margin of a sheet. */
+    private final Set<Integer> blankColumns = new HashSet<>();
+
     /** The most recent date in the file, which applies to following lines without a date; null if there is none. */
     private LocalDate dateAbove;
 
@@ -117,6 +120,9 @@ final class SalesFileScanner<E extends Exception> {
         this.ids = ids;
         this.visitor = visitor;
         columns = file.columns();
+        IntStream.range(0, columns.header().size())
+                .filter(index -> columns.header().get(index).isEmpty())
+                .forEach(blankColumns::add);
         idGenerators = idColumns.stream().map(SaleIdGenerator::new).toList();
         detector = new FormatDetector(file);
         parser = new SaleParser(file, catalog, options);
@@ -156,7 +162,8 @@ final class SalesFileScanner<E extends Exception> {
         if (columns.hasUnitPrices()) {
             used.add(columns.findQuantityColumn());
         }
-        return IntStream.range(0, columns.width())
+        return IntStream.range(0, columns.header().size())
+                .filter(index -> !blankColumns.contains(index))
                 .filter(index ->
                         !used.contains(index) && columns.importedFieldAt(index).isEmpty())
                 .mapToObj(columns::label)
@@ -237,6 +244,8 @@ final class SalesFileScanner<E extends Exception> {
     }
 
     private void readSale(Table.Line line, String id) throws IOException, E {
+        blankColumns.removeIf(
+                index -> !ColumnMapping.cellAt(line.cells(), index).isEmpty());
         OrderLineMerger.Item item = orders.assignLineToOrder(line, dateAbove);
         if (item != null && item.first() != line.number()) {
             readAdditionalItem(item);

@@ -31,7 +31,8 @@ public final class HeadingPatterns {
     private static final Pattern UTC =
             Pattern.compile("(\\b(in|em) )?\\b(utc|gmt|(?<= )z(?=( 0+)*$))\\b(?! 0*[1-9])( 0+\\b)*");
 
-    private static final Set<String> CONNECTING_WORDS = Set.of("da", "de", "do", "of", "the", "nome", "name");
+    private static final Set<String> CONNECTING_WORDS =
+            Set.of("da", "das", "de", "do", "dos", "of", "the", "nome", "name");
 
     private static final Pattern REAIS = Pattern.compile("\\(?\\b(r\\$|brl|reais)(?!\\w)\\)?");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");

@@ -46,11 +46,12 @@ class ColumnsTest {
             id_loja;nome_vendedor;nome_produto;metodo_pagamento          |        |   | sul 2 Café Pix []
             loja_nome;vendedor_nome;produto_nome;pagamento_modo          |        |   | sul 2 Café Pix []
             NomeFilial;NomeDaVendedora;descricao_produto;Type of payment |        |   | sul 2 Café Pix []
+            loja;vendedor;nome_dos_produtos;name_of_the_payment_method   |        |   | sul 2 Café Pix []
             id_loja;nome_vendedor;nome_produto;metodo_pagamento          | centro | 1 | centro 1 Café Pix [id_loja, nome_vendedor]
             id_loja;nome_vendedor;nome_produto;metodo_pagamento          | centro |   | centro 2 Café Pix [id_loja]
             loja;vendedor;nome_produto;produto                           |        |   | sul 2 Pix null [nome_produto]
             loja;vendedor;nome;cliente_nome                              |        |   | sul 2 null null [nome, cliente_nome]
-            loja;vendedor;categoria_produto;                             |        |   | sul 2 null null [categoria_produto]
+            loja;vendedor;categoria_produto;                             |        |   | sul 2 null null [categoria_produto, #5]
             id_loja;nome_filial;a;b                                      |        | 1 | file-store
             loja;nome_vendedor;vendedor_nome;b                           |        |   | file-seller
             """)
@@ -115,6 +116,8 @@ class ColumnsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             valor;Hora;Cupom;;Loja / 1,00;10:00;7;x;sul  |                         | [Hora, Cupom, #4]
+            ;valor;;produto; / ;1,00;;Café;              |                         | []
+            ;valor;; / ;1,00;; / ;2,00;;x                |                         | [#4]
             valor;produto / 1,00;Café                    | column=ignore=produto   | [produto]
             valor;Qtd / 1,00;2                           | column=unit-price=valor | []
             valor;Cupom / 1,00;7                         | once-per=Cupom          | []
@@ -132,6 +135,13 @@ class ColumnsTest {
             Data;Hora (UTC)         | 13/03/2026;01h30                  | 12 []
             Date;Time               | 2026-03-13;01:30:00Z              | 12 []
             Date;Time;Time Zone     | 2026-03-13;01:30;Etc/UTC          | 12 []
+            Date;Time;Zone          | 2026-03-13;01:30;UTC              | 12 []
+            Date;Time;UTC Offset    | 2026-03-13;01:30;+00:00           | 12 []
+            Date;Time;Zone          | 2026-03-13;01:30;North            | 13 [Time, Zone]
+            data_venda_utc;hora_venda_utc             | 13/03/2026;01:30 | 12 []
+            Purchase Date (UTC);Purchase Time (UTC)   | 2026-03-13;01:30 | 12 []
+            Data de emissão (UTC);Hora de emissão     | 13/03/2026;01:30 | 12 []
+            Purchase Date (UTC);Delivery Time (UTC)   | 2026-03-13;01:30 | 13 [Delivery Time (UTC)]
             Date;TZ                 | 2026-03-13 01:30;+00:00           | 12 []
             Date (UTC);Time (UTC)   | 2026-03-13 00:00:00;01:30         | 12 []
             Date (UTC);Time;Time UTC| 2026-03-13;22:30;01:30            | 12 [Time]
@@ -161,10 +171,21 @@ class ColumnsTest {
     @Test
     void lineWithoutADateHasTheDateAboveAndItsOwnTime() throws IOException {
         Upload carried = check("Date (UTC);Time;valor / 2026-03-13;01:30;1,00 / ;15:00;2,00", "sul", "1");
-        Upload order = check("Date (UTC);Time;Order;Order total / 2026-03-13;01:30;7;1,00 / ;;7;", "sul", "1");
 
         assertThat(carried.rows()).map(SaleRow::date).containsExactly("2026-03-12", "2026-03-13");
-        assertThat(order.result()).isEqualTo("1 sales, 1.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ;;;7;                     | 1 sales, 1.00
+            2026-03-13;;;7;1,00       | 1 sales, 1.00
+            2026-03-13;01:30;;7;1,00  | 1 sales, 1.00
+            2026-03-14;;;7;1,00       | 2 sales, 2.00
+            """)
+    void furtherItemOfAnOrderHasTheTimeAndZoneOfItsFirst(String item, String expected) throws IOException {
+        Upload order = check("Date;Time;TZ;Order;Order total / 2026-03-13;01:30;UTC;7;1,00 / " + item, "sul", "1");
+
+        assertThat(order.result()).isEqualTo(expected);
     }
 
     private static Map<String, String> workbook(String... rows) {

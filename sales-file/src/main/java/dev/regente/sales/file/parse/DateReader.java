@@ -20,9 +20,12 @@ import java.util.regex.Pattern;
  * and the zone may stand in a cell, a heading or another column. Not thread-safe.
  */
 public final class DateReader {
-    private static final Pattern TIME_HEADING = Pattern.compile(
-            "((sale|order|transaction|payment|created|creation) )?(time|hora|horario|hour|uhrzeit|zeit)( d[ao] (venda|compra|pedido|transacao|pagamento)| of (sale|day))?");
-    private static final Pattern ZONE_HEADING = Pattern.compile("time ?zone|tz|fuso( horario)?|zona horaria|zeitzone");
+    private static final String TIME_WORD = "\\b(time|hora|horario|hour|uhrzeit|zeit)\\b";
+    private static final String DATE_WORD = "\\b(date|data|fecha|datum)\\b";
+    private static final Pattern TIME_HEADING = Pattern.compile("((sale|order|transaction|payment|created|creation) )?"
+            + TIME_WORD + "( d[ao] (venda|compra|pedido|transacao|pagamento)| of (sale|day))?");
+    private static final Pattern ZONE_HEADING = Pattern.compile(
+            "(time ?)?zone( name| id| offset)?|tz|(utc |tz )?offset|fuso( horario)?|zona( horaria)?|zeitzone");
     private static final Pattern OTHER_ZONE = Pattern.compile("\\b(local|brt|utc|gmt)\\b");
 
     /** Matches a part of a date that gives a time other than midnight. */
@@ -49,13 +52,20 @@ public final class DateReader {
         isDateInUtc = HeadingPatterns.namesUtc(heading);
         boolean mayBeUtc =
                 dateColumn >= 0 && (isDateInUtc || !OTHER_ZONE.matcher(heading).find());
-        Predicate<String> isTime = name -> mayBeUtc
-                && TIME_HEADING.matcher(HeadingPatterns.removeUtc(name)).matches();
+        Predicate<String> isTime =
+                name -> mayBeUtc && isTimeHeading(HeadingPatterns.removeUtc(name), HeadingPatterns.removeUtc(heading));
         // Of a local time and a time in UTC, the date belongs to the one whose heading agrees with its own.
         int agreeing = findColumn(columns, isTime.and(name -> HeadingPatterns.namesUtc(name) == isDateInUtc));
         timeColumn = agreeing >= 0 ? agreeing : findColumn(columns, isTime);
         isTimeInUtc = timeColumn >= 0 && HeadingPatterns.namesUtc(columns.normalizedHeading(timeColumn));
         zoneColumn = mayBeUtc ? findColumn(columns, ZONE_HEADING.asMatchPredicate()) : -1;
+    }
+
+    /** Returns whether a heading is a usual one for times, or that of the dates with a word for time, like "purchase time". */
+    private static boolean isTimeHeading(String name, String dateHeading) {
+        return TIME_HEADING.matcher(name).matches()
+                || (!name.equals(dateHeading)
+                        && name.replaceFirst(TIME_WORD, "#").equals(dateHeading.replaceFirst(DATE_WORD, "#")));
     }
 
     private static int findColumn(ColumnMapping columns, Predicate<String> heading) {

@@ -190,7 +190,8 @@ public final class OrderLineMerger {
                 .filter(field ->
                         columns.cellText(field, cells).isEmpty() && !(field == SaleField.AMOUNT && hasItemAmounts))
                 .forEach(field -> shared.addAll(columns.getColumnIndexes(field)));
-        if (columns.cellText(SaleField.DATE, cells).isEmpty()) {
+        String date = columns.cellText(SaleField.DATE, cells);
+        if (date.isEmpty() || date.equals(columns.cellText(SaleField.DATE, firstLineOfOrder.cells()))) {
             shared.addAll(parser.dateReader().timeAndZoneColumns());
         }
         shared.add(paymentDateColumn);
