@@ -1,7 +1,7 @@
 package dev.regente.cli;
 
 import dev.regente.election.ElectionControl;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import dev.regente.kit.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -83,7 +83,7 @@ final class ClassDataSharingTrainer {
 
     /** Runs a command on a daemon thread. */
     private static Thread startInBackground(String... command) {
-        Thread thread = ThreadUtils.createDaemon(command[0], () -> Main.runCommand(command, NULL_OUTPUT, NULL_OUTPUT));
+        Thread thread = Threads.createDaemon(command[0], () -> Main.runCommand(command, NULL_OUTPUT, NULL_OUTPUT));
         thread.start();
         return thread;
     }

@@ -1,7 +1,7 @@
 package dev.regente.cli;
 
 import dev.regente.election.Lead;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -164,13 +164,13 @@ final class LeaderOnlyProgram {
         long end = System.nanoTime() + grace.toNanos();
         // Check the lease on every iteration, because it may be shortened or renewed during the wait.
         while (!ended.isDone() && System.nanoTime() - end < 0 && hasTimeToStop(leaseLeft)) {
-            ThreadUtils.await(ended, POLL_MILLIS);
+            Threads.await(ended, POLL_MILLIS);
         }
         if (!program.listKnownRunningProcesses().isEmpty()) {
             log.accept(name + " did not end in time after SIGTERM, so it was killed with SIGKILL");
         }
         program.kill();
-        if (!ThreadUtils.await(ended, KILL_MILLIS)
+        if (!Threads.await(ended, KILL_MILLIS)
                 && !program.listKnownRunningProcesses().isEmpty()) {
             log.accept("waiting for the processes " + program.listKnownRunningProcesses()
                     + ", which SIGKILL has not stopped");

@@ -1,6 +1,6 @@
 package dev.regente.cli;
 
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -33,7 +33,7 @@ final class LeadershipProbe {
 
     /** Starts a daemon thread that polls {@code isLeader()} until the process exits. */
     void start() {
-        ThreadUtils.runInBackground("regente-probe", this::pollForever);
+        Threads.runInBackground("regente-probe", this::pollForever);
     }
 
     private void pollForever() {

@@ -1,7 +1,7 @@
 package dev.regente.cli;
 
 import dev.regente.election.Election;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import dev.regente.election.picocli.DurationConverter;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,7 +18,7 @@ record NodeConsole(Election election, Reader in, PrintStream errors) {
 
     /** Starts a daemon thread that runs commands until the input ends or the process exits. */
     void start() {
-        ThreadUtils.runInBackground("regente-commands", this::readAndRunCommands);
+        Threads.runInBackground("regente-commands", this::readAndRunCommands);
     }
 
     void readAndRunCommands() {

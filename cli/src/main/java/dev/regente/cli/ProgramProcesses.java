@@ -1,6 +1,6 @@
 package dev.regente.cli;
 
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -103,8 +103,8 @@ final class ProgramProcesses implements AutoCloseable {
         }
         known.add(main.toHandle());
         updateWatchdog();
-        ThreadUtils.runInBackground("regente-descendants", () -> {
-            for (long millis = SEARCH_MILLIS; !ThreadUtils.await(stopping, millis); millis = SCAN_INTERVAL.toMillis()) {
+        Threads.runInBackground("regente-descendants", () -> {
+            for (long millis = SEARCH_MILLIS; !Threads.await(stopping, millis); millis = SCAN_INTERVAL.toMillis()) {
                 recordDescendants();
                 updateWatchdog();
             }
@@ -133,7 +133,7 @@ final class ProgramProcesses implements AutoCloseable {
     CompletableFuture<Void> terminate() {
         stopping.complete(null);
         return CompletableFuture.runAsync(
-                this::terminateAndAwait, task -> ThreadUtils.runInBackground("regente-stop", task));
+                this::terminateAndAwait, task -> Threads.runInBackground("regente-stop", task));
     }
 
     /**
@@ -159,7 +159,7 @@ final class ProgramProcesses implements AutoCloseable {
             if (isKilled) {
                 running.forEach(ProcessHandle::destroyForcibly);
             }
-            ThreadUtils.await(running.get(0).onExit(), SEARCH_MILLIS);
+            Threads.await(running.get(0).onExit(), SEARCH_MILLIS);
         }
     }
 

@@ -4,7 +4,7 @@ import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.ProcessorProbe;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.election.tcp.MeshConfig;
 import java.io.IOException;
@@ -58,7 +58,7 @@ final class JvmWarmUp {
      */
     static void beginOnce(Algorithm algorithm, BooleanSupplier isRunning) {
         if (!BEGUN.getAndSet(true)) {
-            ThreadUtils.runInBackground("regente-warm-up", () -> new JvmWarmUp(AUTOMATIC, isRunning)
+            Threads.runInBackground("regente-warm-up", () -> new JvmWarmUp(AUTOMATIC, isRunning)
                     .runWhenIdle(algorithm, FIRST_PAUSE, () -> ProcessorProbe.hasSpareTime(NanoClock::nanos)));
         }
     }
@@ -96,11 +96,11 @@ final class JvmWarmUp {
         CompletableFuture<Void> over = new CompletableFuture<>();
         JvmWarmUp warmUp = new JvmWarmUp(duration, () -> !over.isDone());
         List<Algorithm> algorithms = List.of(Algorithm.values());
-        ThreadUtils.runInBackground("regente-warm-up", () -> {
+        Threads.runInBackground("regente-warm-up", () -> {
             algorithms.forEach(warmUp::runPracticeFailovers);
             over.complete(null);
         });
-        ThreadUtils.await(over, GRACE_MILLIS + algorithms.size() * TimeUnit.NANOSECONDS.toMillis(warmUp.nanos));
+        Threads.await(over, GRACE_MILLIS + algorithms.size() * TimeUnit.NANOSECONDS.toMillis(warmUp.nanos));
         over.complete(null);
         return warmUp.leads.get();
     }

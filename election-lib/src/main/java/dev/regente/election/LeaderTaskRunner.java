@@ -3,7 +3,7 @@ package dev.regente.election;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.ExitingThreads;
 import dev.regente.election.loop.Log;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -82,9 +82,9 @@ final class LeaderTaskRunner {
         Run(Lead lead) {
             this.lead = lead;
             String thread = "regente-leader-task-" + lead.token();
-            worker = ThreadUtils.createDaemon(thread, () -> runTask(this));
-            hooks = ThreadUtils.createDaemon(thread + "-stop", () -> runHooks(this));
-            reporter = ThreadUtils.createDaemon(thread + "-report", () -> reportIfSlow(this));
+            worker = Threads.createDaemon(thread, () -> runTask(this));
+            hooks = Threads.createDaemon(thread + "-stop", () -> runHooks(this));
+            reporter = Threads.createDaemon(thread + "-report", () -> reportIfSlow(this));
         }
 
         boolean owns(Thread thread) {

@@ -3,7 +3,7 @@ package dev.regente.election;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.ReplacementAdvice;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import dev.regente.election.runtime.NamedElectionHost;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.StorageException;
@@ -131,7 +131,7 @@ final class NamedElectionsNode<E> extends Node {
     /** Leaves each election as soon as its own work has ended, so that a slow one does not hold up the others. */
     @Override
     void awaitWork(Map<LocalElection, WorkPause> pauses) {
-        Executor background = wait -> ThreadUtils.runInBackground("regente-" + config().self() + "-close", wait);
+        Executor background = wait -> Threads.runInBackground("regente-" + config().self() + "-close", wait);
         List<CompletableFuture<Void>> waits = new ArrayList<>();
         pauses.forEach((election, pause) -> waits.add(CompletableFuture.runAsync(
                 () -> {

@@ -6,7 +6,7 @@ import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LogQueue;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import dev.regente.election.runtime.CallbackThread;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.tcp.MeshException;
@@ -375,8 +375,8 @@ abstract class Node implements Generation.Owner {
     }
 
     void awaitUnlessOnLoop(Future<?> end) {
-        if (!isOnLoop() && !ThreadUtils.await(end, ThreadUtils.LIMIT_MILLIS)) {
-            LOG.alwaysQueued().error("{} did not stop within {} ms", config().self(), ThreadUtils.LIMIT_MILLIS);
+        if (!isOnLoop() && !Threads.await(end, Threads.LIMIT_MILLIS)) {
+            LOG.alwaysQueued().error("{} did not stop within {} ms", config().self(), Threads.LIMIT_MILLIS);
         }
     }
 

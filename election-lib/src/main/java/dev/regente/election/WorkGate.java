@@ -2,7 +2,7 @@ package dev.regente.election;
 
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.runtime.CallbackThread;
 import java.util.Optional;
@@ -111,7 +111,7 @@ final class WorkGate {
             return;
         }
         WorkPause pause = new WorkPause(state, requester);
-        ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
+        Threads.runInBackground("regente-" + config.self() + "-transfer", () -> {
             Ask decision = awaitWork(ask, pause);
             loop.submit(() -> {
                         waitingRequests.remove(ask);
@@ -153,19 +153,19 @@ final class WorkGate {
         CompletableFuture<Optional<HandOffResult>> atOnce = pause.mayBlock() ? null : loop.submit(transfer);
         // Use a new thread: the application may have blocked every pool, and the code that it chains to the future may
         // block too.
-        ThreadUtils.runInBackground("regente-" + config.self() + "-transfer", () -> {
+        Threads.runInBackground("regente-" + config.self() + "-transfer", () -> {
             CompletableFuture<Optional<HandOffResult>> decision = atOnce != null
                     ? atOnce
                     : pause.awaitBeforeTransfer()
                             .map(refusal -> CompletableFuture.completedFuture(
                                     Optional.of(new HandOffResult(false, target, refusal))))
                             .orElseGet(() -> loop.submit(transfer));
-            String why = ThreadUtils.await(decision, ThreadUtils.LIMIT_MILLIS) ? "stopped" : "does-not-answer";
+            String why = Threads.await(decision, Threads.LIMIT_MILLIS) ? "stopped" : "does-not-answer";
             decision.complete(Optional.empty());
             HandOffResult result = decision.join().orElse(new HandOffResult(false, target, why));
             pause.resume();
             if (result.done() && followsRevoked) {
-                ThreadUtils.await(answer, REVOKED_MILLIS);
+                Threads.await(answer, REVOKED_MILLIS);
             }
             answer.complete(result);
         });

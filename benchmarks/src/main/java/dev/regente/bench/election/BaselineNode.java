@@ -1,6 +1,6 @@
 package dev.regente.bench.election;
 
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -97,7 +97,7 @@ public final class BaselineNode {
         BaselineNode node = new BaselineNode(Integer.parseInt(args[0]), ports, file, Long.parseLong(args[3]));
         node.connectToPeers(first);
         Runtime.getRuntime().addShutdownHook(new Thread(node::transferBeforeExit));
-        ThreadUtils.runInBackground("console", node::readConsole);
+        Threads.runInBackground("console", node::readConsole);
         node.runEventLoop();
     }
 

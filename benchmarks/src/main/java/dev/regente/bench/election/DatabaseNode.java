@@ -10,7 +10,7 @@ import dev.regente.election.Lead;
 import dev.regente.election.Safety;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -72,8 +72,8 @@ public final class DatabaseNode {
                 .onElected(lead -> System.out.println("elected " + lead.token()))
                 .build();
         startWithRetries(election);
-        ThreadUtils.runInBackground("commands", () -> executeCommands(election, database));
-        ThreadUtils.runInBackground("work", () -> writeWhileLeader(election, database));
+        Threads.runInBackground("commands", () -> executeCommands(election, database));
+        Threads.runInBackground("work", () -> writeWhileLeader(election, database));
         Runtime.getRuntime().addShutdownHook(new Thread(election::close));
         printLeadershipIntervals(election);
     }

@@ -2,7 +2,7 @@ package dev.regente.bench.election;
 
 import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.Timings;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +28,7 @@ final class SlowTrialRecorder {
     private record Trial(double millis, String details) {}
 
     static {
-        ThreadUtils.runInBackground("stalls", SlowTrialRecorder::measureStalls);
+        Threads.runInBackground("stalls", SlowTrialRecorder::measureStalls);
     }
 
     private static void measureStalls() {

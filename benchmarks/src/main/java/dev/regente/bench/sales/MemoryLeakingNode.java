@@ -1,7 +1,7 @@
 package dev.regente.bench.sales;
 
 import dev.regente.bench.tool.Sleeper;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -25,8 +25,8 @@ public final class MemoryLeakingNode {
 
     /** Starts the extra threads, and runs the {@code regente} command with the given arguments. */
     public static void main(String[] args) throws ReflectiveOperationException {
-        ThreadUtils.runInBackground("chaos-heap", MemoryLeakingNode::fillHeapOnRequest);
-        ThreadUtils.runInBackground("chaos-commands", MemoryLeakingNode::readCommands);
+        Threads.runInBackground("chaos-heap", MemoryLeakingNode::fillHeapOnRequest);
+        Threads.runInBackground("chaos-commands", MemoryLeakingNode::readCommands);
         try {
             // Use reflection, because this module does not depend on the command-line module.
             Class.forName("dev.regente.cli.Main")

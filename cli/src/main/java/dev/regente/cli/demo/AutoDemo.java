@@ -1,6 +1,6 @@
 package dev.regente.cli.demo;
 
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.file.model.CatalogEntry;
@@ -102,7 +102,7 @@ final class AutoDemo {
             SimulatedSeller.Schedule schedule =
                     new SimulatedSeller.Schedule(interval.multipliedBy(i).dividedBy(settings.clients()), interval);
             List<String> ids = stores.stream().map(CatalogEntry::id).toList();
-            threads.add(ThreadUtils.createDaemon(
+            threads.add(Threads.createDaemon(
                     "seller-" + (i + 1), new SimulatedSeller(client, cpf, ids, schedule, ledger, stop)));
         }
         progress.accept(settings.clients() + " clients have logged in and are recording sales");

@@ -1,7 +1,7 @@
 package dev.regente.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import dev.regente.sales.client.model.FailureOutcome;
 import dev.regente.sales.client.model.ReportQuery;
 import dev.regente.sales.client.model.Sale;
@@ -56,7 +56,7 @@ final class BackgroundSeller implements AutoCloseable {
     record FailoverWait(long atMillis, long millis) {}
 
     private final DemoCluster nodes;
-    private final Thread thread = ThreadUtils.createDaemon("steady-client", this::sellAndVerifyUntilClosed);
+    private final Thread thread = Threads.createDaemon("steady-client", this::sellAndVerifyUntilClosed);
     private final Deque<FailoverWait> waits = new ArrayDeque<>();
     private boolean selling;
     private long acknowledged;

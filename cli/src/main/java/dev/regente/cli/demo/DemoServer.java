@@ -3,7 +3,7 @@ package dev.regente.cli.demo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import dev.regente.sim.view.LiveServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,7 +40,7 @@ final class DemoServer implements AutoCloseable {
 
     private final HttpServer server;
     private final ExecutorService threads =
-            Executors.newFixedThreadPool(THREADS, work -> ThreadUtils.createDaemon("demo-http", work));
+            Executors.newFixedThreadPool(THREADS, work -> Threads.createDaemon("demo-http", work));
     private final String basePath;
     private final List<String> pages;
     private final DemoCluster nodes;

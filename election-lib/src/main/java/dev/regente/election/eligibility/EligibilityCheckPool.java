@@ -1,6 +1,6 @@
 package dev.regente.election.eligibility;
 
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -28,7 +28,7 @@ public final class EligibilityCheckPool {
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                work -> ThreadUtils.createDaemon(name, work));
+                work -> Threads.createDaemon(name, work));
         // Discard checks that are submitted after the shutdown.
         threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }

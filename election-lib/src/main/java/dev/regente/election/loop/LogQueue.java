@@ -79,7 +79,7 @@ public final class LogQueue {
         Runnable register = () -> Runtime.getRuntime().addShutdownHook(atExit);
         Runnable unregister = () -> Runtime.getRuntime().removeShutdownHook(atExit);
         lineBeganNanos = NanoClock.nanos();
-        hasWriter = tryRun(0, () -> ThreadUtils.runInBackground("regente-log", () -> writeAll(unregister)));
+        hasWriter = tryRun(0, () -> Threads.runInBackground("regente-log", () -> writeAll(unregister)));
         if (hasWriter) {
             tryRun(0, register);
         }
@@ -136,7 +136,7 @@ public final class LogQueue {
             blockedMillis = TimeUnit.NANOSECONDS.toMillis(NanoClock.nanos() - lineBeganNanos);
         }
         if (last != null && !SupervisedThread.isCurrentThreadSupervised()) {
-            ThreadUtils.await(last.written, FLUSH_MILLIS - blockedMillis);
+            Threads.await(last.written, FLUSH_MILLIS - blockedMillis);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.regente.election.observe;
 
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -38,7 +38,7 @@ final class HttpRequestExecutor implements Executor {
         while (running.size() >= LIMIT) {
             waitOrInterruptOldest();
         }
-        Thread thread = ThreadUtils.createDaemon(name, () -> runRequestAndFreeSlot(request));
+        Thread thread = Threads.createDaemon(name, () -> runRequestAndFreeSlot(request));
         thread.start();
         running.put(thread, NanoClock.nanos());
     }

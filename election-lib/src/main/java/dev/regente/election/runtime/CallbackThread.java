@@ -7,7 +7,7 @@ import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.PolledTimers;
 import dev.regente.election.loop.SupervisedThread;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -163,8 +163,8 @@ public final class CallbackThread {
             }
             add("the end of the queue", () -> done.complete(null));
         }
-        long end = NanoClock.nanos() + TimeUnit.MILLISECONDS.toNanos(ThreadUtils.LIMIT_MILLIS);
-        while (!ThreadUtils.await(done, ExitingThreads.CHECK_MILLIS) && end - NanoClock.nanos() > 0) {
+        long end = NanoClock.nanos() + TimeUnit.MILLISECONDS.toNanos(Threads.LIMIT_MILLIS);
+        while (!Threads.await(done, ExitingThreads.CHECK_MILLIS) && end - NanoClock.nanos() > 0) {
             if (ExitingThreads.find().stream().anyMatch(exiting -> exiting == lastCaller)) {
                 return;
             }
@@ -185,7 +185,7 @@ public final class CallbackThread {
 
     /** Describes a callback that has run for too long; empty if there is none. */
     public Optional<String> describeIfStuck() {
-        return currentCallbackMillis() > ThreadUtils.LIMIT_MILLIS
+        return currentCallbackMillis() > Threads.LIMIT_MILLIS
                 ? Optional.of(describeRunningCallback())
                 : Optional.empty();
     }

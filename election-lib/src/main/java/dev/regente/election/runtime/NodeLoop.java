@@ -11,7 +11,7 @@ import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import dev.regente.election.loop.Timers;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
@@ -359,7 +359,7 @@ public final class NodeLoop {
             return Optional.of(state.get());
         }
         CompletableFuture<Optional<T>> answer = submit(state);
-        ThreadUtils.await(answer, QUERY_MILLIS);
+        Threads.await(answer, QUERY_MILLIS);
         answer.complete(Optional.empty());
         return answer.join();
     }

@@ -2,7 +2,7 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.SupervisedThread;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -118,7 +118,7 @@ final class NodeShutdown {
         if (awaitDisk(failure == null)) {
             owner.closeStores();
         } else {
-            ThreadUtils.runInBackground("regente-" + node.self + "-unlock", () -> {
+            Threads.runInBackground("regente-" + node.self + "-unlock", () -> {
                 awaitDisk(false);
                 owner.closeStores();
             });
@@ -152,7 +152,7 @@ final class NodeShutdown {
     private boolean awaitDisk(boolean mayGiveUp) {
         while (true) {
             try {
-                if (node.disk.awaitStop(ThreadUtils.LIMIT_MILLIS)) {
+                if (node.disk.awaitStop(Threads.LIMIT_MILLIS)) {
                     return true;
                 }
                 if (!hasWarnedOfDisk) {
@@ -161,7 +161,7 @@ final class NodeShutdown {
                             "{}: a disk write has not finished within {} ms. The data directory stays locked until "
                                     + "the write finishes or this process exits",
                             logName,
-                            ThreadUtils.LIMIT_MILLIS);
+                            Threads.LIMIT_MILLIS);
                 }
                 if (mayGiveUp) {
                     return false;

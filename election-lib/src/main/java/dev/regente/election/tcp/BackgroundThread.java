@@ -1,7 +1,7 @@
 package dev.regente.election.tcp;
 
 import dev.regente.election.loop.SupervisedThread;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,7 +26,7 @@ final class BackgroundThread {
 
     private BackgroundThread(String name, int mostThreads, BlockingQueue<Runnable> queue) {
         executor = new ThreadPoolExecutor(
-                1, mostThreads, 2, TimeUnit.SECONDS, queue, work -> ThreadUtils.createDaemon(name, work));
+                1, mostThreads, 2, TimeUnit.SECONDS, queue, work -> Threads.createDaemon(name, work));
         executor.allowCoreThreadTimeOut(true);
     }
 

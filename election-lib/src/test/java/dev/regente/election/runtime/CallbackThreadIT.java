@@ -4,7 +4,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.ThreadUtils;
+import dev.regente.election.loop.Threads;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +57,7 @@ class CallbackThreadIT {
         begun.join();
         long start = System.nanoTime();
         callbacks.awaitQueued();
-        assertThat(ended.isDone() || System.nanoTime() - start >= ThreadUtils.LIMIT_MILLIS * 1_000_000)
+        assertThat(ended.isDone() || System.nanoTime() - start >= Threads.LIMIT_MILLIS * 1_000_000)
                 .isTrue();
     }
 

@@ -171,7 +171,7 @@ public final class ImportCommand extends SalesAction.WriteAction {
         SalesFile sales = checkFile(
                 client,
                 catalog,
-                new ImportLayoutManager(this)
+                new ImportLayout(this)
                         .applySavedLayout(
                                 file,
                                 new ImportOptions(sheet, encoding, null, store, seller)
@@ -249,7 +249,7 @@ public final class ImportCommand extends SalesAction.WriteAction {
                 }
                 sales.requireTotal(expected);
                 if (answerOptions.savesLayout) {
-                    new ImportLayoutManager(this).save(sales, options.answers());
+                    new ImportLayout(this).save(sales, options.answers());
                 }
                 if (dryRun || !isBlockedByBadLines()) {
                     RemoteRecordedSales recorded = new RemoteRecordedSales(client, bar::advance);

@@ -16,11 +16,11 @@ import java.util.Optional;
  * Loads, saves and deletes the layout of an imported file. A layout is a set of import options ({@link ImportAnswers}) that
  * say what columns and values mean. The user saves it once for all files with the same column headings.
  */
-final class ImportLayoutManager {
+final class ImportLayout {
     private final SalesAction command;
     private final SavedLayouts layouts;
 
-    ImportLayoutManager(SalesAction command) {
+    ImportLayout(SalesAction command) {
         this.command = command;
         layouts = command.options().openSessionFile().savedLayouts();
     }

@@ -10,11 +10,11 @@ import java.util.concurrent.TimeoutException;
  * Helpers for starting daemon threads and for waiting with a time limit. Waits are limited because application code may
  * block the awaited thread forever.
  */
-public final class ThreadUtils {
+public final class Threads {
     /** The longest wait for an event loop, a disk or a callback. */
     public static final long LIMIT_MILLIS = 5_000;
 
-    private ThreadUtils() {}
+    private Threads() {}
 
     /**
      * Waits for a future, and returns false if it fails or the time runs out. An interrupt does not end the wait, but
