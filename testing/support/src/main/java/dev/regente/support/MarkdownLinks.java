@@ -24,7 +24,7 @@ public final class MarkdownLinks {
                 .toList();
     }
 
-    /** Describes each link whose file or heading does not exist. */
+    /** Describes each link whose file or anchor does not exist. */
     public static List<String> findDead(Path page) throws IOException {
         List<String> dead = new ArrayList<>();
         for (String target : targets(page)) {
@@ -33,7 +33,9 @@ public final class MarkdownLinks {
             Path destination = file.isEmpty() ? page : page.resolveSibling(file).normalize();
             if (!Files.exists(destination)) {
                 dead.add(page + " -> " + target);
-            } else if (hash >= 0 && !anchors(destination).contains(target.substring(hash + 1))) {
+            } else if (hash >= 0
+                    && !anchors(destination).contains(target.substring(hash + 1))
+                    && !Files.readString(destination).contains("<a id=\"" + target.substring(hash + 1) + "\"></a>")) {
                 dead.add(page + " -> " + target + " (no such heading)");
             }
         }
