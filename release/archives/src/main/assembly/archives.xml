@@ -89,6 +89,7 @@
         <include>election-lib/src/main/java/dev/regente/election/protocol/Rule.java</include>
         <include>examples/src/main/java/dev/regente/examples/kit/client/*.java</include>
         <include>examples/src/main/java/dev/regente/examples/kit/server/*.java</include>
+        <include>sales-server/src/main/java/dev/regente/sales/server/NodeSettings.java</include>
         <include>simulator/test-kit/src/test/java/dev/regente/kit/ElectionProperties.java</include>
         <include>simulator/test-kit/src/test/java/dev/regente/kit/TicketServerTest.java</include>
         <include>simulator/test-kit/src/test/java/dev/regente/kit/manual/*.java</include>

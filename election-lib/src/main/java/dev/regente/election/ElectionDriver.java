@@ -249,7 +249,8 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     /**
-     * Transfers the leadership to {@code target}, or to the best follower if it is null; see {@link Election#handOff(int)}.
+     * Transfers the leadership to {@code target}, or to the best follower if it is null; see {@link
+     * Election#handOff(int)}.
      */
     CompletableFuture<HandOffResult> handOff(@Nullable NodeId target) {
         return gate.handOff(target);

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * leader has failed. Its {@link Nominator} then finds the next candidate, which needs the votes and acknowledgements of
  * a majority.
  *
- * <p>This class only dispatches events. The package description lists the classes that handle the events.
+ * <p>This class dispatches events, and answers queries about the node's state. The package description lists the
+ * classes that handle the events.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */

@@ -4,8 +4,8 @@ import java.util.Set;
 
 /**
  * Something that a kernel of an earlier release did differently. Only the simulator asks for these, so that old
- * recordings replay unchanged; a real node has none. None of them affects safety. A {@link Rule} that an earlier release
- * lacked is switched off instead.
+ * recordings replay unchanged; a real node has none. None of them affects safety. A {@link Rule} that an earlier
+ * release lacked is switched off instead.
  */
 public enum LegacyBehaviour {
     /** On slow links, Bully does not allow for the pre-vote of a higher node when it waits for that node's answer. */

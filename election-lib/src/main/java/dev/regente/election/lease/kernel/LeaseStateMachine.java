@@ -421,8 +421,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     /**
      * Returns whether it is worth asking {@code peer} to campaign, which requires a connection to that peer.
      *
-     * <p>The leader that was just lost is not asked either. Its connection may stay open long after it has failed. While
-     * this node waited for an answer from it, the turns of all other nodes would come.
+     * <p>The leader that was just lost is not asked either. Its connection may stay open long after it has failed.
+     * While this node waited for an answer from it, the turns of all other nodes would come.
      */
     @Override
     public boolean isWorthAsking(NodeId peer) {
