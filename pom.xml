@@ -554,7 +554,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
         <configuration>
-          <!-- The compiler runs inside Maven, and so is warm from the second module on; .mvn/jvm.config opens to Error Prone what it needs. -->
+          <!-- The compiler runs inside Maven, and so is warm from the second module on; .mvn/jvm.config opens to Error Prone what it needs.
+               That file only makes SerialGC the default: if it named a collector, the JVM would refuse a second one in MAVEN_OPTS. -->
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-options,-classfile,-path</arg>
             <arg>-Werror</arg>

@@ -18,7 +18,6 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
-import dev.regente.election.observe.EventJson;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
@@ -95,11 +94,6 @@ abstract class ManualExamples {
 
         Election election = builder.attach(log).asksBeforeHandOff().build().start();
         log.request(new Propose("entry"));
-    }
-
-    void events(ElectionBuilder builder, int node) throws Exception {
-        EventJson json = new EventJson(node);
-        builder.listener(event -> System.out.println(json.line(event)));
     }
 
     void fencing(ElectionBuilder builder, Election election, FencingGuard guard) throws Exception {
