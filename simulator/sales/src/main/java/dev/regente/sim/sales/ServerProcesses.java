@@ -21,8 +21,8 @@ import java.util.TreeMap;
 
 /**
  * Does for simulated sales nodes what the server and its operator do around the kernels. The server tells its replica
- * when the election admits the disk, and when it finds an old copy. The operator runs {@code regente node replace} on an
- * empty disk, and follows the advice of a node that may not vote.
+ * when the election admits the disk, and when it finds an old copy. On an empty disk, the operator either runs
+ * {@code regente node replace} or just starts the server, and then follows the advice of a node that may not vote.
  */
 final class ServerProcesses implements Checker {
     private static final long POLL_NANOS = 20_000_000;
@@ -72,13 +72,21 @@ final class ServerProcesses implements Checker {
     public void after(Occurrence occurrence, World world) {
         NodeId node = occurrence.node();
         if (ReplicaChecker.isDiskLoss(occurrence)) {
-            replacements.put(node, new ElectionAsk.Replace(false));
+            onDiskLost(node);
         } else if (ELECTION.equals(occurrence.part()) && occurrence.kind() == Occurrence.Kind.STARTED) {
             onStarted(node, occurrence.index());
         } else if (ELECTION.equals(occurrence.part())
                 && occurrence.explanations().stream()
                         .anyMatch(each -> each.key().equals(ElectionKernel.RETURNED_FROM_COPY))) {
             reportOldCopy(node, occurrence.index());
+        }
+    }
+
+    private void onDiskLost(NodeId node) {
+        if (simulation.choices().choose("operator/empty-disk", 2) == 0) {
+            replacements.put(node, new ElectionAsk.Replace(false));
+        } else {
+            replacements.remove(node);
         }
     }
 

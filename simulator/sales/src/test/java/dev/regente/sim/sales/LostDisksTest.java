@@ -69,7 +69,7 @@ class LostDisksTest {
     @Test
     void generatorReachesEachNumberOfVotersAndEachWait() {
         Set<String> missing = new TreeSet<>(List.of("1", "2", "3", "5"));
-        missing.addAll(List.of("RESTORED", "REPLACES", "RESTORED_AMONG_TWO", "REPLACES_AMONG_TWO"));
+        missing.addAll(List.of("UNKNOWN", "RESTORED", "REPLACES", "RESTORED_AMONG_TWO", "REPLACES_AMONG_TWO"));
         for (long seed = 1; seed <= 50 && !missing.isEmpty(); seed++) {
             new ScenarioRun(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(seed))
                     .run(Choices.seeded(seed), List.of((occurrence, world) -> {
@@ -102,6 +102,33 @@ class LostDisksTest {
         assertThat(new Mutant(simulation -> simulation.removedElectionRules.add(Rule.ASK_AGAIN_AFTER_CHANGE))
                         .findViolation())
                 .isIn("Agreed", "Converged");
+    }
+
+    /** The first settings of node 1 name only node 2, which has been removed since, and so accepts any disk. */
+    @Test
+    void serverOnAnEmptyDiskIsNotAdmittedByARemovedVoter() {
+        String yaml = """
+                name: a removed voter accepts an empty disk before it has passed on its list
+                system: sales-nodes
+                until: 32s
+                cluster: { nodes: 4 }
+                faults:
+                  - { at: 0s, members: [1, 2] }
+                  - { at: 1s, members: [1, 3, 4] }
+                  - { at: 4s, partition: [[4], [1, 2, 3]], heal: 6s }
+                  - { at: 6s, crash: [1, 3], for: 1s }
+                  - { at: 6500ms, wipe: 1 }
+                  - { at: 7s, match: MEMBERS any->1, do: drop, for: 200ms }
+                """;
+        // The seed decides whether the operator starts the server or runs node replace first.
+        List<Scenario> scenarios = LongStream.rangeClosed(1, 4)
+                .mapToObj(seed -> ScenarioYaml.read("empty", yaml + "seed: " + seed + "\n"))
+                .toList();
+        scenarios.forEach(scenario -> GeneratedRun.check(new SalesNodeSystem(), scenario));
+        Mutant mutant = new Mutant(simulation -> simulation.removedElectionRules.add(Rule.ABOVE_TERMS_OF_OTHER_LISTS));
+        assertThat(scenarios)
+                .anyMatch(each ->
+                        !new ScenarioRun(mutant, each).run().violations().isEmpty());
     }
 
     static Stream<String> knownLosses() {
