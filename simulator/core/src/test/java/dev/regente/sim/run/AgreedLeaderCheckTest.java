@@ -15,20 +15,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AgreedLeaderCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        100% | heal: all              | false
-        0%   | heal: all              | true
-        0%   | slow-node: all, by: 2s | true
+        100% | heal: all              | true  | false | false
+        100% | heal: all              | false | true  | true
+        0%   | heal: all              | false | true  | false
+        0%   | slow-node: all, by: 2s | true  | true  | false
+        0%   | slow-node: all, by: 2s | false | true  | true
         """)
-    void agreementFromBeforeTheFaultMustLast(String loss, String fault, boolean holds) {
+    void agreementFromBeforeTheFaultMustLast(String loss, String fault, boolean asIn09, boolean holds, boolean isExcused) {
         String yaml =
-                "{ until: 15s, cluster: { initial-leader: 3 }, network: { loss: %s }, faults: [{ at: 10ms, %s }] }"
-                        .formatted(loss, fault);
+                "{ until: 15s, cluster: { initial-leader: 3, settings: { legacy-0-9: %s } }, network: { loss: %s }, faults: [{ at: 10ms, %s }] }"
+                        .formatted(asIn09, loss, fault);
         Scenario scenario = ScenarioYaml.read("test", yaml);
         // Other checks would notice first that there is no leader.
         SystemRun election = mock(SystemRun.class, delegatesTo(new ElectionSystem().open(scenario)));
         doReturn(List.of()).when(election).checkers();
         SystemUnderTest system = mock(SystemUnderTest.class);
         doReturn(election).when(system).open(scenario);
-        assertThat(new ScenarioRun(system, scenario).run().firstFailure()).startsWith(holds ? "none" : "agreed-leader");
+        ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run();
+        assertThat(outcome.firstFailure()).startsWith(holds ? "none" : "agreed-leader");
+        assertThat(outcome.findings().stream().anyMatch(each -> each.property().equals("agreed-leader")))
+                .isEqualTo(isExcused);
     }
 }
