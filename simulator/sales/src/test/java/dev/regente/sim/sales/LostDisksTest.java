@@ -127,8 +127,9 @@ class LostDisksTest {
         scenarios.forEach(scenario -> GeneratedRun.check(new SalesNodeSystem(), scenario));
         Mutant mutant = new Mutant(simulation -> simulation.removedElectionRules.add(Rule.ABOVE_TERMS_OF_OTHER_LISTS));
         assertThat(scenarios)
-                .anyMatch(each ->
-                        !new ScenarioRun(mutant, each).run().violations().isEmpty());
+                .flatExtracting(each -> new ScenarioRun(mutant, each).run().violations())
+                .extracting(Violation::property)
+                .contains("Agreement");
     }
 
     static Stream<String> knownLosses() {
