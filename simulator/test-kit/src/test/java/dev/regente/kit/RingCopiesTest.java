@@ -47,4 +47,16 @@ class RingCopiesTest {
         assertThat(findFailure(scenario)).isEqualTo("none");
         assertThat(findFailure(unlimited)).startsWith("messages-are-bounded");
     }
+
+    @ParameterizedTest
+    @CsvSource({"ring, leased", "bully, tokens", "database, leased"})
+    void otherSafetyLevelsIgnoreTheSetting(String algorithm, String safety) {
+        Scenario scenario = ScenarioYaml.read("test", """
+                name: an unused setting
+                until: 2s
+                cluster: {algorithm: %s, safety: %s, nodes: 3, settings: {unlimited-copies: maybe}}
+                """.formatted(algorithm, safety));
+
+        assertThat(findFailure(scenario)).isEqualTo("none");
+    }
 }

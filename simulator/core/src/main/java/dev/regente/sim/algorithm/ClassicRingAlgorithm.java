@@ -130,7 +130,7 @@ record ClassicRingAlgorithm(
                     0,
                     cluster.heartbeatNanos(),
                     cluster.timeoutNanos(),
-                    LegacyBehaviours.of(cluster));
+                    LegacyBehaviours.ofClassicKernel(cluster));
             return kernel.create(
                     settings,
                     first && !isRejoining ? cluster.initialLeader() : null,

@@ -130,7 +130,7 @@ final class ElectionLibrarySystemRun implements SystemRun {
         return elections
                 .nomination()
                 .createClassicKernel(
-                        elections.settings().apply(node),
+                        elections.settings().apply(node).withLegacy(LegacyBehaviours.ofClassicKernel(cluster)),
                         first ? cluster.initialLeader() : null,
                         first ? cluster.starters() : Scenario.Starters.AS_IT_COMES,
                         cluster.detector().oracle() ? OracleDetectorKernel.UNLIMITED_NANOS : 0);

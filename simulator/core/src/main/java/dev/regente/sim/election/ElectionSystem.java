@@ -131,7 +131,7 @@ public final class ElectionSystem implements SystemUnderTest {
                     .withDriftPpm(scenario.times().driftPpm())
                     .withPreemption(preemption)
                     .withStagger(cluster.staggers() && !isRandom)
-                    .withLegacy(isRandom ? LegacyBehaviour.NOMINATION_OF_0_5 : LegacyBehaviours.of(cluster));
+                    .withLegacy(isRandom ? LegacyBehaviour.NOMINATION_OF_0_5 : LegacyBehaviours.ofNomination(cluster));
         } catch (IllegalArgumentException e) {
             boolean mayBeAnExercise = !hasRegister && cluster.timeoutNanos() < 2 * cluster.heartbeatNanos();
             String hint = "; to run the textbook algorithm without heartbeats, set \"safety: classic\" and"

@@ -109,7 +109,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
                 .withTransferConsent(true)
                 .withStagger(scenario.cluster().staggers())
-                .withLegacy(LegacyBehaviours.of(scenario.cluster()));
+                .withLegacy(LegacyBehaviours.ofNomination(scenario.cluster()));
         Application application = createApplication().savingNoticesIf(!world.hasFingerprint());
         if (applied.isEmpty() && backups.containsKey(node)) {
             application.advanceToSnapshot(backups.get(node));
