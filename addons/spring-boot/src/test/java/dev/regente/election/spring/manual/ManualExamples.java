@@ -11,7 +11,6 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /** Later examples of the pages, for the compiler to check. Nothing calls them. */
@@ -47,15 +46,6 @@ abstract class ManualExamples {
 @SpringBootApplication
 @EnableScheduling
 class Orders {}
-
-@Component
-class Reports {
-    @Scheduled(cron = "*/10 * * * * *")
-    @LeaderOnly
-    void send() {
-        System.out.println("one instance runs this");
-    }
-}
 
 @Component
 @LeaderOnly
