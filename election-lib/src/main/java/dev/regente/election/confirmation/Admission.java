@@ -258,8 +258,11 @@ final class Admission {
         boolean isNew = !replacing && !voter.termRecord().disk().replacing();
         if (isNonVoting() && (hasBegun || isNew) && node.enforces(Rule.ASK_AGAIN_AFTER_CHANGE)) {
             resendRequests();
-            // A new disk may have waited only for a voter that was removed.
-            admitIfPeersKnowThisDisk();
+            // A new disk may have waited only for a voter that was removed. A list that names this node alone proves
+            // nothing, because it may come from an observer that has missed the cluster's growth.
+            if (!node.otherVoters().isEmpty()) {
+                admitIfPeersKnowThisDisk();
+            }
         }
     }
 
@@ -506,7 +509,7 @@ final class Admission {
         alsoLost.clear();
         // Peers take each restart of a copy that has asked them before for a later copy. That must not cancel the force
         // with which an operator ends the wait among two voters.
-        forced &= !isRestoredFromCopy() || (replacing && protectsWrites);
+        forced &= !isRestoredFromCopy() || protectsWrites;
         replacing |= isRestoredFromCopy();
         if (replacing && node.hasVote()) {
             requestReplacement();

@@ -174,6 +174,15 @@ class AdmissionTest {
     }
 
     @Test
+    void emptyDiskIsNotAdmittedByAListThatNamesOnlyItself() {
+        node.start(EMPTY);
+        Configuration.Member withLostDisk = new Configuration.Member(N3, Roster.Role.VOTER, 0, "host3", 0);
+        node.receive(1, new NewMembers(new Configuration(1, 1, List.of(withLostDisk)), 3));
+        assertThat(node.kernel.configuration().voters()).containsExactly(N3);
+        assertThat(node.kernel.isAdmitted()).isFalse();
+    }
+
+    @Test
     void peerAcceptsAReplacementOnlyAfterTheOldDiskHasFallenSilent() {
         node.start(admitted().withAck(4, N2, 0));
         greet(1, 3, false);
