@@ -93,7 +93,7 @@ class RetryStateTest {
         private final Map<NodeAddress, String> scripts;
         private final TreeMap<Long, List<Runnable>> events = new TreeMap<>();
 
-        private final List<CompletableFuture<?>> uploads = new ArrayList<>();
+        private int uploads;
         private final int bodyBytes;
         private final int bytesPerSecond;
 
@@ -111,14 +111,14 @@ class RetryStateTest {
         /** Sends the rest of a body, in steps of a tenth of a second. */
         private void upload(CompletableFuture<?> response, int rest, long dropNanos, Runnable onArrival) {
             if (response.isDone() || rest <= 0 || now > dropNanos) {
-                uploads.remove(response);
+                uploads--;
                 if (rest <= 0) {
                     onArrival.run();
                 } else {
                     response.completeExceptionally(new IOException());
                 }
             } else {
-                after(0.1, () -> upload(response, rest - bytesPerSecond / 10 / uploads.size(), dropNanos, onArrival));
+                after(0.1, () -> upload(response, rest - bytesPerSecond / 10 / uploads, dropNanos, onArrival));
             }
         }
 
@@ -131,7 +131,7 @@ class RetryStateTest {
             String[] step = (script[Math.min(earlier.size(), script.length - 1)] + "@0").split("@", -1);
             CompletableFuture<HttpResponse<byte[]>> response = new CompletableFuture<>();
             earlier.add(response);
-            uploads.add(response);
+            uploads++;
             upload(
                     response,
                     step[0].equals("dead") ? 0 : bodyBytes,
