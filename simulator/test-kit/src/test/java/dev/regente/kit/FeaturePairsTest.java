@@ -26,8 +26,10 @@ class FeaturePairsTest {
     static List<Set<Feature>> pairs() {
         List<Set<Feature>> pairs = new ArrayList<>();
         for (Feature one : Feature.values()) {
-            for (Feature other : List.of(Feature.values()).subList(0, one.ordinal())) {
-                pairs.add(EnumSet.of(one, other));
+            for (Feature other : Feature.values()) {
+                if (one.compareTo(other) < 0) {
+                    pairs.add(EnumSet.of(one, other));
+                }
             }
         }
         return pairs;

@@ -21,7 +21,8 @@ class AgreedLeaderCheckTest {
         0%   | slow-node: all, by: 2s | true  | true  | false
         0%   | slow-node: all, by: 2s | false | true  | true
         """)
-    void agreementFromBeforeTheFaultMustLast(String loss, String fault, boolean asIn09, boolean holds, boolean isExcused) {
+    void agreementFromBeforeTheFaultMustLast(
+            String loss, String fault, boolean asIn09, boolean holds, boolean isExcused) {
         String yaml =
                 "{ until: 15s, cluster: { initial-leader: 3, settings: { legacy-0-9: %s } }, network: { loss: %s }, faults: [{ at: 10ms, %s }] }"
                         .formatted(asIn09, loss, fault);
