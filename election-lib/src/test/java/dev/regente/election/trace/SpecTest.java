@@ -26,6 +26,7 @@ class SpecTest {
     void modelUsesRuleNamesOfKernel() throws IOException {
         assertThat(rulesOf("Election.tla")).hasSizeGreaterThan(10).isSubsetOf(names(Rule.values()));
         assertThat(rulesOf("Members.tla")).hasSize(5).isSubsetOf(names(Rule.values()));
+        assertThat(rulesOf("Combined.tla")).hasSize(2).isSubsetOf(names(Rule.values()));
         assertThat(rulesOf("Register.tla")).hasSizeGreaterThan(5).isSubsetOf(names(LeaseRule.values()));
     }
 

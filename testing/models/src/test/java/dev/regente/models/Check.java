@@ -36,11 +36,24 @@ record Check(String model, List<String> removed, List<String> constants, String 
                 .toList();
     }
 
+    /** Returns the file of a model, and those of the other models that it extends. */
+    static List<Path> listModules(String model) throws IOException {
+        Stream<String> extended = Files.readAllLines(SPEC.resolve(model + ".tla")).stream()
+                .filter(line -> line.startsWith("EXTENDS "))
+                .flatMap(line -> words(line.substring("EXTENDS ".length()), ",").stream());
+        return Stream.concat(Stream.of(model), extended)
+                .map(name -> SPEC.resolve(name + ".tla"))
+                .filter(Files::exists)
+                .toList();
+    }
+
     /** Returns the line of {@code runs.txt} which says that the long runs of a model have passed as they are now. */
     static String formatPassedLine(String model) throws IOException {
-        String input = Files.readString(SPEC.resolve(model + ".tla"))
-                + Files.readString(SPEC.resolve(model + ".cfg"))
-                + longRunsOf(model);
+        StringBuilder modules = new StringBuilder();
+        for (Path module : listModules(model)) {
+            modules.append(Files.readString(module));
+        }
+        String input = modules + Files.readString(SPEC.resolve(model + ".cfg")) + longRunsOf(model);
         CRC32 checksum = new CRC32();
         checksum.update(input.replace("\r", "").getBytes(StandardCharsets.UTF_8));
         return "# passed: " + model + " " + Long.toHexString(checksum.getValue());

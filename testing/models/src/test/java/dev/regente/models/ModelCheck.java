@@ -21,7 +21,9 @@ final class ModelCheck {
     /** Returns the result in the words of {@link Check#result}, or all of TLC's output if it reached none. */
     static String run(Check check, Path directory) throws IOException {
         String model = check.model() + ".tla";
-        Files.copy(Check.SPEC.resolve(model), directory.resolve(model));
+        for (Path module : Check.listModules(check.model())) {
+            Files.copy(module, directory.resolve(module.getFileName()));
+        }
         Files.writeString(directory.resolve(check.model() + ".cfg"), check.configuration());
         Tlc tlc = Tlc.find(null);
         return result(
