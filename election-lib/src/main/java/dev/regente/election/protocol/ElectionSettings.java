@@ -2,7 +2,9 @@ package dev.regente.election.protocol;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import java.util.Collections;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The settings of one node for an election.
@@ -73,7 +75,7 @@ public record ElectionSettings(
      * values.
      */
     public ElectionSettings {
-        legacy = Set.copyOf(legacy);
+        legacy = Collections.unmodifiableSet(new TreeSet<>(legacy));
         String heartbeat = formatDuration(times.heartbeatNanos());
         String timeout = formatDuration(times.timeoutNanos());
         String lease = formatDuration(times.leaseNanos());

@@ -1,5 +1,7 @@
 package dev.regente.election.protocol;
 
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Set;
 
 /**
@@ -22,10 +24,10 @@ public enum LegacyBehaviour {
     FORWARDS_EVERY_COPY;
 
     /** How release 0.5 nominated, apart from having no {@link Stagger}. */
-    public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Set.of(
+    public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Collections.unmodifiableSet(EnumSet.of(
             SHORT_ANSWER_TIMEOUT,
             ASKS_ALL_VOTERS_AGAIN,
             ASKS_LOST_LEADER,
             WAITS_FOR_SLOW_LAP,
-            ACCEPTS_OUTDATED_NOMINATION);
+            ACCEPTS_OUTDATED_NOMINATION));
 }

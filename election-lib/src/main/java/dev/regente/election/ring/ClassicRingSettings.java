@@ -4,8 +4,10 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.LegacyBehaviour;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The settings of a node in a textbook ring election (safety level {@code classic}). Durations are nanoseconds.
@@ -42,7 +44,7 @@ public record ClassicRingSettings(
     public ClassicRingSettings {
         order = List.copyOf(order);
         observers = List.copyOf(observers);
-        legacy = Set.copyOf(legacy);
+        legacy = Collections.unmodifiableSet(new TreeSet<>(legacy));
         if (order.isEmpty() || order.stream().distinct().count() != order.size()) {
             throw new IllegalArgumentException("a ring needs at least one node and no duplicates, but was " + order);
         }

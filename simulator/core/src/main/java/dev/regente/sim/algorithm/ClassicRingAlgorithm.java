@@ -9,7 +9,6 @@ import dev.regente.election.protocol.ElectionMessage.RingMessage;
 import dev.regente.election.ring.ClassicRing;
 import dev.regente.election.ring.ClassicRingSettings;
 import dev.regente.sim.core.Program;
-import dev.regente.sim.election.LegacyBehaviours;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;

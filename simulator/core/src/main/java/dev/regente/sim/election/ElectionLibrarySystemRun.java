@@ -12,6 +12,7 @@ import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.ClassicElectionProgram;
+import dev.regente.sim.algorithm.LegacyBehaviours;
 import dev.regente.sim.algorithm.OracleDetectorKernel;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;

@@ -10,6 +10,7 @@ import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sim.algorithm.AlgorithmCatalog;
+import dev.regente.sim.algorithm.LegacyBehaviours;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;

@@ -1,11 +1,11 @@
-package dev.regente.sim.election;
+package dev.regente.sim.algorithm;
 
 import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Set;
 
-/** Translates the keys of a scenario into {@link LegacyBehaviour}. See also {@link LaterRules}. */
+/** Translates the keys of a scenario into {@link LegacyBehaviour}. */
 public final class LegacyBehaviours {
     private LegacyBehaviours() {}
 
