@@ -22,17 +22,21 @@ final class LateMessages implements Checker {
 
     private final Deque<Late> recent = new ArrayDeque<>();
     private final Scenario scenario;
+    private final boolean losesMessages;
     private final boolean isIgnored;
 
     LateMessages(Scenario scenario) {
         this.scenario = scenario;
+        this.losesMessages = scenario.network().lossPpm() > 0;
         this.isIgnored = LibrarySettings.predatesRelease010(scenario.cluster());
     }
 
     @Override
     public void after(Occurrence occurrence, World world) {
         for (Occurrence.Sent sent : occurrence.sent()) {
-            if (!isIgnored && (sent.fate() == Occurrence.Fate.STRAGGLES || sent.fate() == Occurrence.Fate.LOST)) {
+            // On a reliable network only a fault loses a message, and the assumptions decide whether that is an excuse.
+            boolean isLost = sent.fate() == Occurrence.Fate.LOST && losesMessages;
+            if (!isIgnored && (isLost || sent.fate() == Occurrence.Fate.STRAGGLES)) {
                 recent.add(new Late(world.now(), occurrence.node(), sent.to()));
                 if (recent.size() > MOST_REMEMBERED) {
                     recent.remove();
