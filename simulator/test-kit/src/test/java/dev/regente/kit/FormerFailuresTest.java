@@ -8,6 +8,7 @@ import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
+import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,12 @@ class FormerFailuresTest {
             })
     void falseAlarmIsGone(long seed) {
         draw(seed).check(new CheckedElection(Set.of()));
+    }
+
+    @Test
+    void secondRestoreOfTheLastVoterIsAStatedException() {
+        Feature.draw(EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK), 526940274)
+                .check(new CheckedElection(Set.of()));
     }
 
     @Test

@@ -103,13 +103,13 @@ final class DiskAssumptions implements Checker {
         }
     }
 
-    /** Checks the three cases that remain when a disk skips terms because it has asked the only other voter. */
+    /** Checks the three cases that remain when a disk skips terms because it has one other voter or none. */
     private void checkTwoVoters(NodeId node, TermRecord admitted, World world) {
         Configuration pair = admitted.configuration();
-        if (pair == null || pair.voters().size() != 2) {
+        if (pair == null || pair.voters().size() > 2) {
             return;
         }
-        String disk = "the disk of " + node + ", one of two voters, ";
+        String disk = "the disk of " + node + ", one of at most two voters, ";
         if (admitted.promisedTerm() < highestSkippedTo + TermRecord.Disk.LEAP / 2 && highestSkippedTo > 0) {
             markDisksLost(disk + "skipped to the same terms as an earlier one");
         }
