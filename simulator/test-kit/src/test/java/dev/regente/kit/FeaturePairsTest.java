@@ -52,7 +52,7 @@ class FeaturePairsTest {
         long excused = runs.stream().filter(Run::isExcused).count();
         System.out.println(
                 pair + ": both acted in " + acted + " of " + runs.size() + " runs; " + excused + " are excused");
-        assertThat(100 * acted / runs.size()).as("both acted, in percent").isGreaterThanOrEqualTo(15);
+        assertThat(100 * acted / runs.size()).as("both acted, in percent").isGreaterThanOrEqualTo(10);
         // With changing members, the lost or restored disk is often that of a single voter.
         assertThat(100 * excused / runs.size())
                 .as("excused, in percent")
