@@ -299,6 +299,22 @@ class PlaygroundIT extends PlaygroundFixture {
     }
 
     @Test
+    void faultsWithoutEffectAreNamedInWords() {
+        open(page());
+        browser.executeScript("playground.page.open({yaml: arguments[0], whole: true})", """
+                until: 2s
+                cluster: { algorithm: bully, nodes: 3 }
+                faults:
+                  - { at: 0s, cut: 2--3 }
+                  - { at: 1s, slow-link: 3->2, by: 900ms }
+                  - { when: crashed(1), crash: 2 }
+                """);
+        browser.awaitText(
+                "#tries",
+                "NOT CHECKED: the fault at 1 s has no effect in this run; a fault of the scenario has no effect");
+    }
+
+    @Test
     void keysAreIgnoredUntilThePageHasLoaded() {
         browser.runBeforeEachPage("const post = Worker.prototype.postMessage, held = [];"
                 + "Worker.prototype.postMessage = function (message) { held.push(() => post.call(this, message)); window.isHeld = true };"

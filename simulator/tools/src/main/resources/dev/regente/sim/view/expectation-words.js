@@ -63,9 +63,17 @@ const ExpectationWords = {
     return not ? Words.either(ExpectationWords.not, [said]) : said;
   },
 
-  /** Lists the expectations that nothing checked, given the last line of a trace; empty if there are none. */
-  unchecked(end) {
-    return end?.unchecked ? Words.either(["NOT CHECKED: {0}", "NÃO VERIFICADO: {0}"], [end.unchecked.map(each => each.text).join("; ")]) : "";
+  /** Lists the lines of the scenario that did nothing, given the last line of a trace; empty if there are none. */
+  unchecked(end, say = line => line) {
+    return end?.unchecked ? Words.either(["NOT CHECKED: {0}", "NÃO VERIFICADO: {0}"], [[...new Set(end.unchecked.map(each => say(each.text)))].join("; ")]) : "";
+  },
+
+  /** Describes a fault that did nothing to a reader who has not seen the scenario's file. Other lines stay as they are. */
+  idleFault(line) {
+    if (!line.startsWith("{")) return line;
+    const [, amount, unit] = /^\{ at: ([\d.]+)([a-z]+)/.exec(line) ?? [];
+    return amount ? Words.either(["the fault at {0} has no effect in this run", "a falha aos {0} não tem efeito nesta execução"], [amount + " " + unit])
+      : Words.either(["a fault of the scenario has no effect in this run", "uma falha do cenário não tem efeito nesta execução"], []);
   },
 
   /** Says what is wrong if the expectation with this text of the simulator is not met. */

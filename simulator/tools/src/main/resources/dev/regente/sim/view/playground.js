@@ -240,7 +240,7 @@ class Playground {
     this.write("says", says);
     this.write("why", Captions.why(this.story, film, time));
     const showsUnchecked = !this.run.challenge || film.result?.unchecked?.some(each => each.required); // such a challenge is never done
-    this.write("tries", (showsUnchecked && ExpectationWords.unchecked(film.result)) || this.suggestion(nodes, leaders));
+    this.write("tries", (showsUnchecked && ExpectationWords.unchecked(film.result, ExpectationWords.idleFault)) || this.suggestion(nodes, leaders));
     if (caption !== this.current) {
       this.current = caption;
       this.$("story").querySelectorAll("button").forEach((button, i) => {
