@@ -30,9 +30,9 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replaces an older build of the server by this one, one node at a time, while sales continue. The older build is the
- * class path in the system property {@code regente.olderBuild}. Without it, with {@code -Dregente.long=true}, it is
- * this build, packed as jars with another version.
+ * Replaces an older build of the server by this one and then rolls back, one node at a time, while sales continue. The
+ * older build is the class path in the system property {@code regente.olderBuild}. Without it, with
+ * {@code -Dregente.long=true}, it is this build, packed as jars with another version.
  */
 @EnabledIf("wanted")
 class RollingUpgradeIT {
@@ -47,7 +47,7 @@ class RollingUpgradeIT {
     }
 
     @Test
-    void rollingUpgradeLosesNoSale() throws Exception {
+    void rollingUpgradeAndRollbackLoseNoSale() throws Exception {
         String newer = System.getProperty("java.class.path");
         String given = System.getProperty("regente.olderBuild", "");
         String older = given.isEmpty() ? packAsJars(newer, "0.0.9-older") : given;
@@ -57,21 +57,26 @@ class RollingUpgradeIT {
                 RealCluster.start(directory.resolve("cluster"), id -> builds.getOrDefault(id, older))) {
             SellerThread seller = new SellerThread(cluster);
             seller.start();
-            for (int id : List.of(1, 2, 3)) {
-                int before = seller.recorded.size();
-                // Like a service manager, stops it normally, so that a coordinator hands its lead over.
-                cluster.processes().stop(id);
-                cluster.processes().awaitEnd(id);
-                builds.put(id, newer);
-                cluster.processes().start(id);
-                RealCluster.await(
-                        "node " + id + " is back and has what the coordinator has", () -> caughtUp(cluster, id));
-                RealCluster.await("sales go on", () -> seller.recorded.size() > before + 5);
+            for (String build : List.of(newer, older)) {
+                for (int id : List.of(1, 2, 3)) {
+                    builds.put(id, build);
+                    restart(cluster, id);
+                    int before = seller.recorded.size();
+                    RealCluster.await("sales go on", () -> seller.recorded.size() > before + 5);
+                }
             }
             seller.end();
 
             assertEverySaleOnceOnEveryNode(cluster, seller.recorded);
         }
+    }
+
+    /** Stops the node gracefully, as a service manager does, so that a coordinator transfers its leadership. */
+    private static void restart(RealCluster cluster, int id) throws Exception {
+        cluster.processes().stop(id);
+        cluster.processes().awaitEnd(id);
+        cluster.processes().start(id);
+        RealCluster.await("node " + id + " is back and has what the coordinator has", () -> caughtUp(cluster, id));
     }
 
     private static boolean caughtUp(RealCluster cluster, int id) throws Exception {
