@@ -260,10 +260,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
 
     @Override
     public final Optional<String> describeMissingMajority() {
-        List<NodeId> voters = currentMembers().keySet().stream()
-                .filter(member -> member.role() != Roster.Role.OBSERVER)
-                .map(Roster.Member::id)
-                .toList();
+        List<NodeId> voters = listVoters();
         long reachable = voters.stream()
                 .filter(id -> id.equals(self) || connected.contains(id))
                 .count();
@@ -272,6 +269,13 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
                 ? Optional.empty()
                 : Optional.of("only " + reachable + " of " + voters.size() + " servers "
                         + (reachable == 1 ? "is" : "are") + " reachable, and " + needed + " are needed");
+    }
+
+    final List<NodeId> listVoters() {
+        return currentMembers().keySet().stream()
+                .filter(member -> member.role() != Roster.Role.OBSERVER)
+                .map(Roster.Member::id)
+                .toList();
     }
 
     private Optional<String> describeIfNotMember() {

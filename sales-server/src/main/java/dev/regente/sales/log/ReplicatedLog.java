@@ -147,7 +147,8 @@ public class ReplicatedLog extends AbstractSalesLog {
                 .besideElection();
         this.replica = ReplicaWiring.createAttachment(kernel)
                 .tap(this::tryProcessOnEventLoop)
-                .listener(this::onReplicaNotice);
+                .listener(this::onReplicaNotice)
+                .explanations(this::warnOfRollbackAmongTwo);
         this.requests = new PendingRequests<>(request -> sendToKernel(replica, request));
         this.snapshots = new SnapshotTransfer(
                 database,
@@ -352,6 +353,18 @@ public class ReplicatedLog extends AbstractSalesLog {
         } else if (notice instanceof ReplicaNotice.LeaderHeard heard) {
             lastIndex = Math.max(heard.last(), database.appliedIndex());
             freshness.onLeaderHeard(heard, database.appliedIndex());
+        }
+    }
+
+    /** The election holds back a copy that it notices among two voters, but not one that only the log's length shows. */
+    void warnOfRollbackAmongTwo(Explanation step) {
+        if (step.key().equals(ReplicaNotice.Eligible.RETURNED) && listVoters().size() == 2) {
+            LOG.warn(
+                    "{} has a shorter log than it once had, so its disk was rolled back. It catches up with the only"
+                            + " other voter. If the cluster has had a third voter that is absent now, that node may have"
+                            + " sales that both lack: back it up before you start it; see \"Bring sales back\" in"
+                            + " docs/sales/operations.md",
+                    self);
         }
     }
 

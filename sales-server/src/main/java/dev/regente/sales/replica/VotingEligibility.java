@@ -156,7 +156,7 @@ final class VotingEligibility {
         if (status != VotingStatus.VOTES || lastIndex <= log.lastIndex()) {
             return false;
         }
-        state.reportProtocolStep("returned-from-copy", "had", lastIndex, "own", log.lastPosition());
+        state.reportProtocolStep(ReplicaNotice.Eligible.RETURNED, "had", lastIndex, "own", log.lastPosition());
         onDiskRestored(lastIndex);
         return true;
     }

@@ -1,5 +1,7 @@
 package dev.regente.sales.log;
 
+import static dev.regente.support.Await.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +9,7 @@ import dev.regente.election.Attachment;
 import dev.regente.election.Election;
 import dev.regente.election.Leadership;
 import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.database.SalesDatabase;
@@ -16,6 +19,8 @@ import dev.regente.sales.domain.DemoData;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaNotice;
 import dev.regente.sales.replica.ReplicaRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -378,5 +383,18 @@ class ReplicatedLogTest {
         log.onContactNotice(new PeerMessagingNotice.Received(NodeId.of(2), new PeerMessage.LogEnd(6 * COMPACTION)));
         commit(6 * COMPACTION + 1, 7 * COMPACTION);
         assertThat(compactions.poll(5, TimeUnit.MINUTES)).isEqualTo(new ReplicaRequest.Compact(6 * COMPACTION));
+    }
+
+    @Test
+    void oneOfTwoVotersWarnsOfARollbackThatOnlyItsLogShows() throws Exception {
+        PrintStream standardError = System.err;
+        ByteArrayOutputStream logged = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(logged, true, UTF_8));
+        try {
+            log.warnOfRollbackAmongTwo(Explanation.of(ReplicaNotice.Eligible.RETURNED));
+            await("a warning", () -> logged.toString(UTF_8).contains("n1 has a shorter log than it once had"));
+        } finally {
+            System.setErr(standardError);
+        }
     }
 }
