@@ -472,6 +472,19 @@ class AdmissionTest {
         assertThat(node.kernel.termRecord().promisedTerm()).isEqualTo(7);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void copyThatIsSupersededKeepsItsForceOnlyIfItProtectsWrites(boolean protectsWrites) {
+        node.start(admitted(), 7, new ElectionAsk.Session(N1, 100));
+        if (protectsWrites) {
+            node.ask(new ElectionAsk.ProtectWrites());
+        }
+        node.ask(new ElectionAsk.Replace(true));
+        node.receive(1, ReplaceRefused.forSupersededProcess(node.boot(), node.boot() + 5));
+        accept(1, 7, 0);
+        assertThat(node.kernel.isAdmitted()).isEqualTo(protectsWrites);
+    }
+
     @Test
     void heldReplacementIsCompletedByItsNextRetry() {
         node.start(EMPTY, new ElectionAsk.Replace(false), participate(3, "held", true));
