@@ -564,13 +564,16 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Declares that the {@linkplain #attach attachment} with this name acknowledges a write once a majority of the
-     * voters has stored it. A restored or replaced data directory then does not vote while a changed member list has
-     * exactly two voters, because the other voter may lack writes that were acknowledged with a third one. The node waits
-     * for a list with more voters, or for a {@linkplain #replacesLostDiskRiskingRepeatedTokens forced replacement}.
+     * Keeps a restored or replaced data directory from voting while that could lose acknowledged writes of an {@linkplain
+     * #attach attachment}. Call it for an attachment that acknowledges a write once a majority of the voters has stored it.
      *
-     * <p>The setting applies if this node or a peer runs that attachment. So a tool that only replaces a disk can use it
-     * without knowing what the cluster runs.
+     * <p>The directory waits if the members have ever changed and its list has exactly two voters, because the other
+     * voter may lack writes that were acknowledged with a third one. <b>The cluster has no leader meanwhile.</b> The wait
+     * ends when the node learns of a list with more voters, or with a {@linkplain #replacesLostDiskRiskingRepeatedTokens
+     * forced replacement}.
+     *
+     * @param attachment the name given to {@link Attachment#of}. The call has no effect unless this node or a peer runs
+     *     an attachment of that name, so a tool that only replaces a disk need not know what the cluster runs
      */
     public ElectionBuilder protectsWritesOf(String attachment) {
         singleElectionMethods.add("protectsWritesOf");
