@@ -216,6 +216,45 @@ class CombinedFeaturesTest {
     }
 
     @Test
+    void secondRestoreThatTheOtherVoterHasMissedIsOutsideTheAssumptions() {
+        ScenarioRun.Outcome outcome = run(ScenarioYaml.read("two restores", """
+                until: 12s
+                cluster: { nodes: 3 }
+                faults:
+                  - { at: 0s, members: [1, 2] }
+                  - { at: 1s, members: [1, 2, 3] }
+                  - { when: explained(members), times: 6, crash: 1, for: 1900ms }
+                  - { at: 2500ms, crash: 3, for: 1s }
+                  - { at: 3s, restore: 2, to: 2500ms ago }
+                  - { at: 3300ms, partition: [[1], [2, 3]], heal: 8s }
+                  - { at: 5s, crash: 3, for: 10ms }   # a second term that node 1 misses
+                  - { at: 7s, crash: 3 }
+                  - { at: 8s, restore: 2, to: 7500ms ago }
+                """));
+
+        assertThat(outcome.firstFailure()).isEqualTo("none");
+        assertThat(outcome.findings().get(0).detail()).contains("skipped to the same terms as an earlier one");
+    }
+
+    @Test
+    void longerLeaseOfAnUnaskedVoterIsOutsideTheAssumptions() {
+        ScenarioRun.Outcome outcome = run(ScenarioYaml.read("longer lease", """
+                until: 12s
+                cluster: { nodes: 3, lease: 5s, preemption: { afterStable: 1s }, settings: { restart-lease: 500ms } }
+                faults:
+                  - { at: 0s, members: [1, 2] }
+                  - { at: 1ms, crash: 1, for: 1ms }   # node 1 knows only the short lease
+                  - { at: 1s, members: [1, 2, 3] }
+                  - { when: explained(members), times: 6, partition: [[1], [2, 3]], for: 5s }
+                  - { at: 6s, partition: [[1, 2], [3]] }
+                  - { at: 6s, restore: 2, to: 5995ms ago }   # before its first vote
+                """));
+
+        assertThat(outcome.firstFailure()).isEqualTo("none");
+        assertThat(outcome.findings().get(0).detail()).contains("does not know the longer lease of n3");
+    }
+
+    @Test
     void lostDiskAndLateStarterAreOutsideTheAssumptions() {
         ScenarioRun.Outcome outcome = run(ScenarioYaml.read("second cluster", """
                 until: 5s
