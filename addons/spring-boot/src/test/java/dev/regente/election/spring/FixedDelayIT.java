@@ -112,7 +112,7 @@ class FixedDelayIT {
     static class Poller {
         private final List<Instant> ends = new CopyOnWriteArrayList<>();
 
-        @Scheduled(fixedDelayString = "P1D")
+        @Scheduled(fixedDelayString = "${delay:P1D}")
         @LeaderOnly
         public void poll() {
             ends.add(Instant.now());
@@ -146,38 +146,44 @@ class FixedDelayIT {
                 .orElseThrow();
     }
 
-    @Test
-    void nextCallComesOneDelayAfterTheFirstRunAndNothingPolls() throws Exception {
-        FakeElection election = FakeElection.withoutLeader();
-        try (var context = TestContext.start(election, Poller.class)) {
-            Scheduler scheduler = context.getBean(Scheduler.class);
-            assertThat(scheduler.hasStoppedPolling()).isFalse();
-            election.lead(1);
-            await(scheduler::hasStoppedPolling);
-
-            List<Instant> ends = context.getBean(Poller.class).ends();
-            ScheduledTask task = findTask(context, "poll");
-            Instant due = ends.get(0).plus(Duration.ofDays(1));
-            assertThat(task.nextExecution()).isBetween(due, due.plus(Duration.ofHours(1)));
-            task.cancel();
-            assertThat(scheduler.getScheduledThreadPoolExecutor().getQueue())
-                    .allMatch(call -> ((Future<?>) call).isCancelled());
-            assertThat(ends).hasSize(1);
-        }
+    /** Elects the instance after Spring's first call, and waits until nothing polls, a second after the first run. */
+    private static void electLate(ApplicationContext context) throws Exception {
+        Scheduler scheduler = context.getBean(Scheduler.class);
+        assertThat(scheduler.hasStoppedPolling()).isFalse();
+        context.getBean(FakeElection.class).lead(1);
+        await(scheduler::hasStoppedPolling);
     }
 
     @Test
-    void applicationMayRunSpringsTaskItselfAfterTheFirstRun() throws Exception {
-        FakeElection election = FakeElection.withoutLeader();
-        try (var context = TestContext.start(election, Poller.class)) {
-            Scheduler scheduler = context.getBean(Scheduler.class);
-            assertThat(scheduler.hasStoppedPolling()).isFalse();
-            election.lead(1);
-            // The poll stops a second after the first run.
-            await(scheduler::hasStoppedPolling);
+    void nextCallComesOneDelayAfterTheFirstRunAndTheTaskCanStillBeRunAndCancelled() throws Exception {
+        try (var context = TestContext.start(FakeElection.withoutLeader(), Poller.class)) {
+            electLate(context);
+            List<Instant> ends = context.getBean(Poller.class).ends();
+            assertThat(ends).hasSize(1);
+            ScheduledTask task = findTask(context, "poll");
+            Instant due = ends.get(0).plus(Duration.ofDays(1));
+            assertThat(task.nextExecution()).isBetween(due, due.plus(Duration.ofHours(1)));
 
-            findTask(context, "poll").getTask().getRunnable().run();
-            assertThat(context.getBean(Poller.class).ends()).hasSize(2);
+            task.getTask().getRunnable().run();
+            assertThat(ends).hasSize(2);
+
+            task.cancel();
+            assertThat(findQueuedCalls(context)).allMatch(Future::isCancelled);
+        }
+    }
+
+    private static List<Future<?>> findQueuedCalls(ApplicationContext context) {
+        return context.getBean(Scheduler.class).getScheduledThreadPoolExecutor().getQueue().stream()
+                .<Future<?>>map(call -> (Future<?>) call)
+                .toList();
+    }
+
+    @Test
+    void delayOfCenturiesIsNotScheduledAgain() throws Exception {
+        try (var context = TestContext.start(FakeElection.withoutLeader(), Poller.class, "delay", "P73000D")) {
+            electLate(context);
+            assertThat(context.getBean(Poller.class).ends()).hasSize(1);
+            assertThat(findQueuedCalls(context)).hasSize(1);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.regente.election.spring.internal.jobs;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -24,6 +25,11 @@ final class SpringTasks {
     private static final String FUTURE_FIELD = "future";
     /** A scheduler may round a start time down, and {@link ExtraRuns} drops a call that is early. */
     private static final Duration ROUNDING = Duration.ofMillis(10);
+    /**
+     * A longer delay, such as {@code Long.MAX_VALUE}, means "once", and needs no move. Scheduling it again can overflow
+     * the order of the JDK's queue, so that a task that is late at that moment never runs again.
+     */
+    private static final Duration ENDLESS = ChronoUnit.CENTURIES.getDuration();
 
     private final LeaderOnlyMethod method;
     private final Supplier<Stream<ScheduledTask>> allTasks;
@@ -74,6 +80,7 @@ final class SpringTasks {
         for (ScheduledTask task : find()) {
             if (scheduler != null
                     && task.getTask() instanceof FixedDelayTask fixed
+                    && fixed.getIntervalDuration().compareTo(ENDLESS) < 0
                     && readField(task, FUTURE_FIELD) instanceof Future<?> old) {
                 Duration delay = fixed.getIntervalDuration();
                 Instant start = scheduler.getClock().instant().plus(delay).plus(ROUNDING);
