@@ -359,23 +359,26 @@ final class FaultApplier {
 
     /** Returns the effect of a cut, which hits when both ends of one of its links run while it lasts. */
     private FaultEffect watchCut(List<NodeId> nodes, BiPredicate<NodeId, NodeId> isCut, long lasting) {
-        if (!hasLink(nodes, isCut)) {
+        if (!hasLink(nodes, nodes, isCut)) {
             return () -> NO_LINK;
         }
         BiPredicate<NodeId, NodeId> isFelt = isCut.and((one, other) -> simulation.isUp(one) && simulation.isUp(other));
-        if (predatesRelease010 || hasLink(nodes, isFelt)) {
+        if (predatesRelease010 || hasLink(nodes, nodes, isFelt)) {
             return FaultEffect.HIT;
         }
         int healsBefore = healCount;
         return awaitEvent(
                 lasting,
                 nodes,
-                event -> event.kind() == Occurrence.Kind.STARTED && healCount == healsBefore && hasLink(nodes, isFelt),
+                event -> event.kind() == Occurrence.Kind.STARTED
+                        && healCount == healsBefore
+                        && (hasLink(List.of(event.node()), nodes, isFelt)
+                                || hasLink(nodes, List.of(event.node()), isFelt)),
                 "each of its links had a node that was down while it lasted");
     }
 
-    private boolean hasLink(List<NodeId> nodes, BiPredicate<NodeId, NodeId> test) {
-        return nodes.stream().anyMatch(one -> nodes.stream()
+    private boolean hasLink(List<NodeId> from, List<NodeId> to, BiPredicate<NodeId, NodeId> test) {
+        return from.stream().anyMatch(one -> to.stream()
                 .anyMatch(other -> !one.equals(other) && simulation.hasLink(one, other) && test.test(one, other)));
     }
 

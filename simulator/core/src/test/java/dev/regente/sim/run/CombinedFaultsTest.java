@@ -86,6 +86,10 @@ class CombinedFaultsTest {
             { at: 1s, crash: 1 }, { at: 2s, flap: 1--3, up: 10ms, down: 10ms, for: 1s } | a node that was down
             { at: 1s, crash: 1, for: 2s }, { at: 2s, cut: 3--1 }, { at: 2500ms, heal: all } | a node that was down
             { at: 1s, crash: 1, for: 2s }, { at: 2s, cut: 3--1 }                       |
+            { at: 1s, crash: 1, for: 2s }, { at: 2s, cut: 3->1 }                       |
+            { at: 1s, crash: 1, for: 2s }, { at: 2s, cut: 1->3 }                       |
+            { at: 1s, crash: 1 }, { at: 1s, crash: 2, for: 2s }, { at: 2s, cut: 3--1 } | a node that was down
+            { at: 1s, crash: 1, for: 2s }, { at: 2s, partition: [[1], [2]] }           |
             { at: 1s, cut: 3--1 }, { at: 2s, match: any 3->1, do: duplicate }          | lost anyway
             { at: 1s, cut: 3--1 }, { at: 2s, slow-link: 3->1, by: 1ms }                | lost anyway
             { at: 1s, crash: 1 }, { at: 2s, match: any 3->1, do: drop }                | lost anyway
