@@ -2,6 +2,8 @@ package dev.regente.sim.core;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Collects the properties that were violated in a simulated run. A violation normally fails the run. A violation that
@@ -12,6 +14,7 @@ final class Violations {
 
     private final List<Violation> all = new ArrayList<>();
     private final List<Violation> findings = new ArrayList<>();
+    private final Set<String> foundProperties = new TreeSet<>();
     int limit = 1;
     Judge judge;
 
@@ -26,8 +29,9 @@ final class Violations {
         }
     }
 
+    /** Keeps the first finding of each property even beyond the limit, so that one that repeats hides no other. */
     void addFinding(Violation finding) {
-        if (findings.size() < MAX_FINDINGS) {
+        if (foundProperties.add(finding.property()) || findings.size() < MAX_FINDINGS) {
             findings.add(finding);
         }
     }

@@ -84,8 +84,8 @@ final class NodeHealth implements Checker {
                 switch (property) {
                     case "leader-within-bound" -> hasHealthyQuorum();
                     case "agreed-leader" -> hasHealthyQuorum() && !doHealthyNodesAgree();
-                    case "followed-within-bound", "no-votes-when-cut-off" -> !isUnhealthyNode;
-                    case "undisturbed-lead", "warned-before-loss" -> node == null || reachesHealthyQuorum(node);
+                    case "followed-within-bound", "no-votes-when-cut-off", "warned-before-loss" -> !isUnhealthyNode;
+                    case "undisturbed-lead" -> node == null || reachesHealthyQuorum(node);
                     case "terms-bounded", "leader-changes-bounded", "one-leader-once-connected" ->
                         hasHealthyQuorum()
                                 && unhealthy.stream()

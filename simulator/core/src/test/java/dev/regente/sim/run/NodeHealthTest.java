@@ -10,6 +10,7 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,20 @@ class NodeHealthTest {
         }
     }
 
+    @Test
+    void repeatedFindingsOfLivenessDoNotHideASplitBrain() {
+        Scenario scenario = ScenarioYaml.read("test", """
+                until: 720s
+                faults:
+                  - { at: 0s, slow-disk: all, by: 2s, for: 700s }
+                  - { at: 715s, suspend: leader, for: 3s }
+                """);
+
+        assertThat(new ScenarioRun(scenario).run().findings())
+                .hasSizeBetween(100, 110)
+                .anyMatch(each -> each.property().equals("one-leader-at-a-time"));
+    }
+
     /** The violation is planted at an event of node 3, after 20 s. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -65,6 +80,8 @@ class NodeHealthTest {
             no-votes-when-cut-off | fail-disk: [1, 2]                   | true
             undisturbed-lead      | slow-node: 1, by: 2s                | true
             undisturbed-lead      | slow-node: 3, by: 2s                | false
+            warned-before-loss    | slow-disk: [1, 2], by: 2s           | true
+            warned-before-loss    | slow-node: 3, by: 2s                | false
             terms-bounded         | fail-disk: 1                        | true
             terms-bounded         | slow-node: 1, by: 2s                | false
             one-leader-at-a-time  | slow-node: all, by: 2s              | true
