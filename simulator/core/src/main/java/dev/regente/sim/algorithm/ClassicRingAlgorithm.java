@@ -6,12 +6,14 @@ import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HopAck;
 import dev.regente.election.protocol.ElectionMessage.RingMessage;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.ring.ClassicRing;
 import dev.regente.election.ring.ClassicRingSettings;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.EnumSet;
@@ -129,7 +131,9 @@ record ClassicRingAlgorithm(
                     0,
                     cluster.heartbeatNanos(),
                     cluster.timeoutNanos(),
-                    LegacyBehaviours.ofClassicKernel(cluster));
+                    LibrarySettings.isOn(cluster, LibrarySettings.UNLIMITED_COPIES)
+                            ? Set.of(LegacyBehaviour.FORWARDS_EVERY_COPY)
+                            : Set.of());
             return kernel.create(
                     settings,
                     first && !isRejoining ? cluster.initialLeader() : null,

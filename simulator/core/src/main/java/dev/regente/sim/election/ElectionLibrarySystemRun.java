@@ -8,11 +8,11 @@ import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.kernel.LeaseRule;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.ClassicElectionProgram;
-import dev.regente.sim.algorithm.LegacyBehaviours;
 import dev.regente.sim.algorithm.OracleDetectorKernel;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
@@ -128,10 +128,13 @@ final class ElectionLibrarySystemRun implements SystemRun {
      *     leader, and which nodes begin with an election
      */
     private Kernel<ElectionMessage> createClassicKernel(ElectionProgram elections, NodeId node, boolean first) {
+        Set<LegacyBehaviour> legacy = LibrarySettings.isOn(cluster, LibrarySettings.UNLIMITED_COPIES)
+                ? Set.of(LegacyBehaviour.FORWARDS_EVERY_COPY)
+                : Set.of();
         return elections
                 .nomination()
                 .createClassicKernel(
-                        elections.settings().apply(node).withLegacy(LegacyBehaviours.ofClassicKernel(cluster)),
+                        elections.settings().apply(node).withLegacy(legacy),
                         first ? cluster.initialLeader() : null,
                         first ? cluster.starters() : Scenario.Starters.AS_IT_COMES,
                         cluster.detector().oracle() ? OracleDetectorKernel.UNLIMITED_NANOS : 0);

@@ -10,7 +10,6 @@ import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sim.algorithm.AlgorithmCatalog;
-import dev.regente.sim.algorithm.LegacyBehaviours;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
@@ -124,15 +123,15 @@ public final class ElectionSystem implements SystemUnderTest {
                     default -> PreemptionPolicy.sticky();
                 };
         // The algorithm "random" does not rank nodes and draws its own delays, so it runs as with "stagger: false".
-        boolean isRandom = cluster.algorithm().equals(NominationAlgorithm.RANDOM.scenarioName());
+        boolean staggers = cluster.staggers() && !cluster.algorithm().equals(NominationAlgorithm.RANDOM.scenarioName());
         try {
             return ElectionSettings.of(
                             node, members, SafetyLevel.valueOf(cluster.safety().toUpperCase(Locale.ROOT)))
                     .withTimes(cluster.heartbeatNanos(), cluster.timeoutNanos(), cluster.leaseNanos())
                     .withDriftPpm(scenario.times().driftPpm())
                     .withPreemption(preemption)
-                    .withStagger(cluster.staggers() && !isRandom)
-                    .withLegacy(isRandom ? LegacyBehaviour.NOMINATION_OF_0_5 : LegacyBehaviours.ofNomination(cluster));
+                    .withStagger(staggers)
+                    .withLegacy(staggers ? Set.of() : LegacyBehaviour.NOMINATION_OF_0_5);
         } catch (IllegalArgumentException e) {
             boolean mayBeAnExercise = !hasRegister && cluster.timeoutNanos() < 2 * cluster.heartbeatNanos();
             String hint = "; to run the textbook algorithm without heartbeats, set \"safety: classic\" and"

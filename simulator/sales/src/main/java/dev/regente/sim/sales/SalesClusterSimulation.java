@@ -11,6 +11,7 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
@@ -21,7 +22,6 @@ import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sales.replica.VotingStatus;
-import dev.regente.sim.algorithm.LegacyBehaviours;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
@@ -109,7 +109,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
                 .withTransferConsent(true)
                 .withStagger(scenario.cluster().staggers())
-                .withLegacy(LegacyBehaviours.ofNomination(scenario.cluster()));
+                .withLegacy(scenario.cluster().staggers() ? Set.of() : LegacyBehaviour.NOMINATION_OF_0_5);
         Application application = createApplication().savingNoticesIf(!world.hasFingerprint());
         if (applied.isEmpty() && backups.containsKey(node)) {
             application.advanceToSnapshot(backups.get(node));
