@@ -9,6 +9,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,8 +56,12 @@ class FormerFailuresTest {
 
     @Test
     void secondRestoreOfTheLastVoterIsAStatedException() {
+        Excuses excuses = new Excuses();
+
         Feature.draw(EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK), 526940274)
-                .check(new CheckedElection(Set.of()));
+                .check(new CheckedElection(Set.of(), () -> List.of(excuses)));
+
+        assertThat(excuses.wereNeeded()).isTrue();
     }
 
     @Test
