@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -116,7 +117,9 @@ class OrderProperties {
                 for (ImportQuestion.Choice choice : question.choices()) {
                     for (String answer : choice.answers()) {
                         offered.add(answer);
-                        assertKeepsItsWord(file, answers, before, question, choice, answer);
+                        if (!skipsPartOfALaterRefund(orders, answer)) {
+                            assertKeepsItsWord(file, answers, before, question, choice, answer);
+                        }
                     }
                 }
             }
@@ -132,6 +135,34 @@ class OrderProperties {
             answers = and(answers, offered.get(Math.floorMod(pick, offered.size())));
             assertThat(answers).doesNotHaveDuplicates();
         }
+    }
+
+    /**
+     * Returns whether the answer skips only one of two orders that the import may have read as an order and its later refund. The
+     * other one is then a sale of its own again, so the total does not fall by the sum that the answer showed.
+     */
+    private static boolean skipsPartOfALaterRefund(List<Order> orders, String answer) {
+        for (int i = 0; i < orders.size(); i++) {
+            Order later = orders.get(i);
+            for (Order earlier : orders.subList(0, i)) {
+                if (later.refund() > 0
+                        && later.total() == earlier.total()
+                        && answer.equals("skip=Status=" + later.status())
+                                != answer.equals("skip=Status=" + earlier.status())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    @Example
+    void orderThatLookedLikeTheRefundOfASkippedOneIsRecorded() throws IOException {
+        List<Order> orders = List.of(new Order(1, 80, 0, 0, "Pending"), new Order(1, 80, 10, 0, "Paid"));
+        byte[] file = file(orders, new Layout("Total", false, false));
+
+        assertThat(recorded(Upload.check(file, List.of("once-per=Order ID", "skip=Status=Pending"))))
+                .isEqualByComparingTo("70");
     }
 
     private static void assertKeepsItsWord(
