@@ -58,6 +58,7 @@ final class ElectionLibrarySystemRun implements SystemRun {
     private final MembershipOperator operator;
     private final MessageCodec<ElectionMessage> codec;
     private boolean hasFixedMembers;
+    private boolean watchesDisks;
 
     /**
      * Sets up the run.
@@ -245,13 +246,14 @@ final class ElectionLibrarySystemRun implements SystemRun {
 
     @Override
     public boolean wasOnlyVoter(NodeId node) {
-        // DiskAssumptions is more exact, because it reads what the disk holds.
-        return LibrarySettings.predatesRelease010(cluster) && operator.wasOnlyVoter(node);
+        // DiskAssumptions is more exact, because it reads what the disk holds. A wrapping system may not install it.
+        return !watchesDisks && operator.wasOnlyVoter(node);
     }
 
     @Override
     public void watchAssumptions(Simulation simulation, Assumptions assumptions) {
-        if (changesMembers() && !LibrarySettings.predatesRelease010(cluster)) {
+        watchesDisks = changesMembers() && !LibrarySettings.predatesRelease010(cluster);
+        if (watchesDisks) {
             simulation.watch(new DiskAssumptions(scenario.firstVoters(), operator::wasOnlyVoter, assumptions));
         }
     }

@@ -1,6 +1,11 @@
 package dev.regente.sim.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doNothing;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.mock;
 
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.Rule;
@@ -8,6 +13,8 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
@@ -17,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that need two features of the election at once. Each fails without one rule, and holds with it. */
 class CombinedFeaturesTest {
@@ -252,6 +260,34 @@ class CombinedFeaturesTest {
 
         assertThat(outcome.firstFailure()).isEqualTo("none");
         assertThat(outcome.findings().get(0).detail()).contains("does not know the longer lease of n3");
+    }
+
+    /** A system of one's own may wrap the library's, and forward only the methods that an earlier release had. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void wipedSingleVoterIsOutsideTheAssumptionsOfAWrappedSystem(boolean forwardsWatchAssumptions) {
+        Scenario scenario = ScenarioYaml.read("single voter", """
+                until: 6s
+                cluster: { nodes: 3 }
+                faults:
+                  - { at: 0s, members: [1] }
+                  - { at: 1s, members: [1, 2, 3] }
+                  - { at: 3s, partition: [[1], [2, 3]] }
+                  - { at: 3s, crash: 1, for: 10ms }
+                  - { at: 3s, wipe: 1 }
+                """);
+        SystemRun library = new ElectionSystem().open(scenario);
+        SystemRun wrapper = mock(SystemRun.class, delegatesTo(library));
+        if (!forwardsWatchAssumptions) {
+            doNothing().when(wrapper).watchAssumptions(any(), any());
+        }
+        SystemUnderTest system = mock(SystemUnderTest.class, delegatesTo(new ElectionSystem()));
+        doReturn(wrapper).when(system).open(any());
+
+        ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run();
+
+        assertThat(outcome.firstFailure()).isEqualTo("none");
+        assertThat(outcome.findings().get(0).detail()).contains("only voter");
     }
 
     @Test
