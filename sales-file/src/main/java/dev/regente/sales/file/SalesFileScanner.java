@@ -272,7 +272,8 @@ final class SalesFileScanner<E extends Exception> {
         } catch (InvalidLineException e) {
             if (!repeated) {
                 if (ambiguityDetector != null && line.fault() == null) {
-                    ambiguityDetector.addExcludedLine(line, parser.buildGroupKey(format, dateAbove), item != null, e);
+                    ambiguityDetector.addExcludedLine(
+                            line, parser.buildGroupKeyForQuestions(format, dateAbove), item != null, e);
                 }
                 if (e.reason().equals(EntryClassifier.ZERO_AMOUNT)) {
                     reportNoteOnce("free", line);
@@ -286,7 +287,7 @@ final class SalesFileScanner<E extends Exception> {
         BigDecimal amount = new BigDecimal(row.amount());
         totals.addSale(amount, line);
         if (ambiguityDetector != null) {
-            ambiguityDetector.addSale(line, parser.buildGroupKey(format, dateAbove), beginsOrder, row);
+            ambiguityDetector.addSale(line, parser.buildGroupKeyForQuestions(format, dateAbove), beginsOrder, row);
             String ownId = parser.fieldText(SaleField.ID);
             if (ownId.isEmpty()) {
                 idGenerators.forEach(SaleIdGenerator::markLastLineWithoutId);
@@ -329,9 +330,9 @@ final class SalesFileScanner<E extends Exception> {
      */
     private void rejectRepeatedTotal(Table.Line line, InvalidLineException fault) throws E {
         if (ambiguityDetector != null && fault == null) {
-            ambiguityDetector.addLineWithRepeatedTotal(line, parser.buildGroupKey(format, dateAbove));
+            ambiguityDetector.addLineWithRepeatedTotal(line, parser.buildGroupKeyForQuestions(format, dateAbove));
         } else if (ambiguityDetector != null) {
-            ambiguityDetector.addExcludedLine(line, parser.buildGroupKey(format, dateAbove), false, fault);
+            ambiguityDetector.addExcludedLine(line, parser.buildGroupKeyForQuestions(format, dateAbove), false, fault);
         }
         String question = "{} could be the order total repeated, or another item: use --once-per COLUMN to count it"
                 + " once per order, or --each-line to count every line";

@@ -188,6 +188,23 @@ class ColumnsTest {
         assertThat(order.result()).isEqualTo(expected);
     }
 
+    /** Each result is that of release 0.9, which has converted only the times in the first three forms. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Date (UTC);Amount   | ' 23:00'               | ' 01:00'               | asks order Order
+            Date;Amount         | ' 23:00 GMT (Iceland)' | ' 01:00 GMT (Iceland)' | asks order Order
+            Date;Total          | T23:00Z                | T01:00Z                | line 3 order-total
+            Date;Amount         | ' 23:00 (UTC)'         | ' 01:00 (UTC)'         | 2 sales, 2.00
+            Date;Time;TZ;Amount | ;23:00;UTC             | ;01:00;UTC             | 2 sales, 2.00
+            Date;Time UTC;Total | ;23:00                 | ;01:00                 | 2 sales, 2.00
+            """)
+    void numberThatRepeatsAfterMidnightInUtcCausesNoNewQuestion(
+            String headings, String before, String after, String expected) throws IOException {
+        String lines = " / 2026-03-12" + before + ";1,00;7 / 2026-03-13" + after + ";1,00;7";
+
+        assertThat(check(headings + ";Order" + lines, "sul", "1").result()).isEqualTo(expected);
+    }
+
     private static Map<String, String> workbook(String... rows) {
         String all = cell("Data") + cell("Produto") + cell("Valor") + "</row><row>" + String.join("</row><row>", rows);
         return Workbooks.parts("<row>" + all + "</row>", "", Workbooks.STYLES);

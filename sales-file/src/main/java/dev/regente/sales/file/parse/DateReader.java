@@ -40,6 +40,7 @@ public final class DateReader {
     private final int timeColumn;
     private final int zoneColumn;
     private final boolean isDateInUtc;
+    private final boolean headingEndsWithUtc;
     private final boolean isTimeInUtc;
     private final CellValueCache<Optional<ParsedDate>> cells;
     private final Set<Integer> usedColumns = new HashSet<>();
@@ -50,6 +51,7 @@ public final class DateReader {
         dateColumn = columns.hasField(SaleField.DATE) ? columns.getFirstColumnIndex(SaleField.DATE) : -1;
         String heading = dateColumn < 0 ? "" : columns.normalizedHeading(dateColumn);
         isDateInUtc = HeadingPatterns.namesUtc(heading);
+        headingEndsWithUtc = isDateInUtc && heading.matches(".+ (utc|gmt|z)( 0.*)?");
         boolean mayBeUtc =
                 dateColumn >= 0 && (isDateInUtc || !OTHER_ZONE.matcher(heading).find());
         Predicate<String> isTime =
@@ -117,6 +119,14 @@ public final class DateReader {
         return cells.apply(date)
                 .map(day -> new ParsedDate(
                         day.dayFirst(), day.monthFirst(), clock.get().utcTime()));
+    }
+
+    /** Returns whether releases up to 0.9 have found a time in UTC in this date. They ignored what stands in brackets. */
+    boolean wasAlwaysUtc(String date) {
+        int bracket = Math.max(date.indexOf('('), date.indexOf('['));
+        return parse(bracket < 0 ? date : date.substring(0, bracket), bracket < 0 && headingEndsWithUtc)
+                .filter(read -> read.utcTime() != null)
+                .isPresent();
     }
 
     /** Parses a cell. With {@code isUtc}, a time that names no zone of its own is in UTC. */

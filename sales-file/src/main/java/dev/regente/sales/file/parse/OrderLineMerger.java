@@ -113,6 +113,10 @@ public final class OrderLineMerger {
 
     private String orderKey = "";
     private String orderGroup = "";
+
+    /** The {@linkplain SaleParser#findUnconvertedDay unconverted day} of the current order's first line. */
+    private Optional<LocalDate> unconvertedDay = Optional.empty();
+
     /**
      * Whether lines with the current order number have different amounts, which means that the amounts are prices of
      * items and not the order's total. A line without an amount is then invalid, instead of taking the amount of the
@@ -229,7 +233,7 @@ public final class OrderLineMerger {
             }
         } else if (followsHead && (mergesRepeats || lacksAmount)) {
             first = encodeLine(firstLineOfOrder);
-        } else if (followsHead && suspectsRepeats) {
+        } else if (followsHead && suspectsRepeats && unconvertedDay.equals(parser.findUnconvertedDay(format))) {
             return new Item(firstLineOfOrder.number(), line, fault, true, !storeAndDay.equals(groupOfLine));
         }
         if (!followsHead || first / 2 == line.number()) {
@@ -240,6 +244,7 @@ public final class OrderLineMerger {
             firstLineOfOrder = line;
             orderKey = key;
             orderGroup = place;
+            unconvertedDay = parser.findUnconvertedDay(format);
         }
         if (!isReturn) {
             updateOrder(line, first, total, refund, fault);

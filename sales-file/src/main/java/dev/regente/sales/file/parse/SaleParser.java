@@ -303,6 +303,21 @@ public final class SaleParser {
 
     /** Returns a key made of the line's store, till and date. Order numbers are unique only within such a group. */
     public String buildGroupKey(FileFormat format, LocalDate dateAbove) {
+        return buildGroupKey(findDay(format), dateAbove);
+    }
+
+    /** Like {@link #buildGroupKey}, but with the day that releases up to 0.9 gave the line, so that no new question arises. */
+    public String buildGroupKeyForQuestions(FileFormat format, LocalDate dateAbove) {
+        return buildGroupKey(findUnconvertedDay(format).or(() -> findDay(format)), dateAbove);
+    }
+
+    /** Returns the day as it is written, if the line has a time in UTC that releases up to 0.9 did not convert. */
+    Optional<LocalDate> findUnconvertedDay(FileFormat format) {
+        return readDate.filter(date -> date.utcTime() != null && !dates.wasAlwaysUtc(writtenDate))
+                .flatMap(date -> date.resolve(format.order()));
+    }
+
+    private String buildGroupKey(Optional<LocalDate> found, LocalDate dateAbove) {
         String day = fieldText(SaleField.DATE);
         List<String> till = columns.tillColumns().stream()
                 .map(index -> ColumnMapping.cellAt(line.cells(), index))
@@ -312,7 +327,7 @@ public final class SaleParser {
                 + '\n'
                 + (day.isEmpty() && dateAbove == null
                         ? "null"
-                        : findDay(format).map(LocalDate::toString).orElse(day));
+                        : found.map(LocalDate::toString).orElse(day));
     }
 
     /** If the current line has a time in UTC near the shop's midnight, returns the day that begins at that midnight. */

@@ -49,7 +49,7 @@ public final class AmbiguityDetector {
      * @param row the resulting sale, or null if the line is not imported
      * @param counted the amount in cents that the import counts for this line, which is negative for a return
      * @param groupKey a text that combines the line's store, till and date, as returned by
-     *     {@code SaleParser.buildGroupKey}
+     *     {@code SaleParser.buildGroupKeyForQuestions}
      * @param order the line number at which this line's order begins; 0 if the line belongs to no order
      */
     public record Entry(List<String> cells, long written, SaleRow row, long counted, String groupKey, int order) {}
