@@ -205,6 +205,24 @@ class ColumnsTest {
         assertThat(check(headings + ";Order" + lines, "sul", "1").result()).isEqualTo(expected);
     }
 
+    /** The two amounts of order 8 make the repeat look like chance, so nothing else stops the import. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Total                | ;1,00       | 15:00;1,00      | line 3 order-total
+            Total                | 00:00;1,00  | 15:00;1,00      | line 3 order-total
+            Total                | 15:00;1,00  | -;1,00          | line 3 order-total
+            Total;Refunded       | 01:00;1,00; | 15:00;1,00;0,20 | asks order Order
+            Order total;Refunded | 01:00;1,00; | 15:00;1,00;0,20 | asks order Order
+            """)
+    void totalThatRepeatsOnOneDayInUtcIsNotCountedTwice(String headings, String first, String second, String expected)
+            throws IOException {
+        String lines = " / 7;2026-03-12;" + first + " / 7;2026-03-12;" + second
+                + " / 8;2026-03-12;15:00;3,00 / 8;2026-03-12;15:00;4,00";
+
+        assertThat(check("Order;Date;Time UTC;" + headings + lines, "sul", "1").result())
+                .isEqualTo(expected);
+    }
+
     private static Map<String, String> workbook(String... rows) {
         String all = cell("Data") + cell("Produto") + cell("Valor") + "</row><row>" + String.join("</row><row>", rows);
         return Workbooks.parts("<row>" + all + "</row>", "", Workbooks.STYLES);

@@ -233,7 +233,7 @@ public final class OrderLineMerger {
             }
         } else if (followsHead && (mergesRepeats || lacksAmount)) {
             first = encodeLine(firstLineOfOrder);
-        } else if (followsHead && suspectsRepeats && unconvertedDay.equals(parser.findUnconvertedDay(format))) {
+        } else if (followsHead && suspectsRepeats && !hasOtherUnconvertedDay()) {
             return new Item(firstLineOfOrder.number(), line, fault, true, !storeAndDay.equals(groupOfLine));
         }
         if (!followsHead || first / 2 == line.number()) {
@@ -250,6 +250,12 @@ public final class OrderLineMerger {
             updateOrder(line, first, total, refund, fault);
         }
         return new Item((int) (first / 2), line, fault, false, !storeAndDay.equals(groupOfLine));
+    }
+
+    /** Returns whether the current line and its order's first line both have an unconverted day, and not the same. */
+    private boolean hasOtherUnconvertedDay() {
+        Optional<LocalDate> day = parser.findUnconvertedDay(format);
+        return day.isPresent() && unconvertedDay.isPresent() && !day.equals(unconvertedDay);
     }
 
     /**

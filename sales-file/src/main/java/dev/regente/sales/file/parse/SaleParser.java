@@ -311,8 +311,14 @@ public final class SaleParser {
         return buildGroupKey(findUnconvertedDay(format).or(() -> findDay(format)), dateAbove);
     }
 
-    /** Returns the day as it is written, if the line has a time in UTC that releases up to 0.9 did not convert. */
+    /**
+     * Returns the day as it is written, if the line has a time in UTC that releases up to 0.9 did not convert. Returns
+     * nothing in a file with a column of refunds, because a later refund must be found by the days that the sales get.
+     */
     Optional<LocalDate> findUnconvertedDay(FileFormat format) {
+        if (columns.hasField(SaleField.REFUNDED)) {
+            return Optional.empty();
+        }
         return readDate.filter(date -> date.utcTime() != null && !dates.wasAlwaysUtc(writtenDate))
                 .flatMap(date -> date.resolve(format.order()));
     }
