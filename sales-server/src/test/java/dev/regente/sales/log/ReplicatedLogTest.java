@@ -1,6 +1,5 @@
 package dev.regente.sales.log;
 
-import static dev.regente.support.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -388,11 +387,19 @@ class ReplicatedLogTest {
     @Test
     void oneOfTwoVotersWarnsOfARollbackThatOnlyItsLogShows() throws Exception {
         PrintStream standardError = System.err;
-        ByteArrayOutputStream logged = new ByteArrayOutputStream();
+        CountDownLatch warned = new CountDownLatch(1);
+        ByteArrayOutputStream logged = new ByteArrayOutputStream() {
+            @Override
+            public void flush() {
+                if (toString(UTF_8).contains("n1 has a shorter log than it once had")) {
+                    warned.countDown();
+                }
+            }
+        };
         System.setErr(new PrintStream(logged, true, UTF_8));
         try {
             log.warnOfRollbackAmongTwo(Explanation.of(ReplicaNotice.Eligible.RETURNED));
-            await("a warning", () -> logged.toString(UTF_8).contains("n1 has a shorter log than it once had"));
+            assertThat(warned.await(5, TimeUnit.MINUTES)).isTrue();
         } finally {
             System.setErr(standardError);
         }
