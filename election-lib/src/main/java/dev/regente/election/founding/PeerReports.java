@@ -99,6 +99,11 @@ final class PeerReports {
         }
     }
 
+    /** Lets only later reports show that a peer goes on apart from this node. */
+    void forgetWhoIsApart() {
+        apart.clear();
+    }
+
     void addMet(Set<NodeId> peers) {
         met.addAll(peers);
     }

@@ -112,6 +112,8 @@ final class VoterReplacement {
 
     private void finish(FoundingRecord replaced) {
         own.stored = replaced;
+        // The leader of the old list may have reported before a majority gave that list up, and hang since.
+        peers.forgetWhoIsApart();
         givenUpFor.clear();
         phase = Phase.IDLE;
     }

@@ -316,7 +316,8 @@ class FoundingSimulationTest {
         "a new disk of a restored cluster is dropped like the others, RESTORED, 66384128",
         "dropped voters that have replaced their list must rejoin empty, NAMED_ELECTIONS, 66383908",
         "a majority that was left behind needs a forced replacement, FIXED_ATTACHMENT, 66383948",
-        "voters that never joined first need the previous peers, FIXED_ATTACHMENT, 72"
+        "voters that never joined first need the previous peers, FIXED_ATTACHMENT, 72",
+        "an old report of a replaced leader raises no alarm, FIXED_ATTACHMENT, 342779427"
     })
     void runThatHasFoundADefect(String story, Kind kind, long seed) {
         assertThat(operate(kind, seed)).contains("all ready");
