@@ -87,6 +87,18 @@ class JobSimulationTest {
         assertThat(recreations).containsOnlyKeys("leader", "follower", "new process");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a slot runs in a forgotten gap after the recreated row has passed it, EXACTLY_ONCE, 2, 342779805",
+        "a run in a forgotten gap ends after the recreation, IN_TRANSACTION, 1, 342799078",
+        "a clock that is behind moves a recreated row without a run back, PLAIN, 100, 342790428"
+    })
+    void wrongClockRepeatsOnlyWhatTheWriterOfADeletedRowHasNotSeen(String story, Mode mode, int catchUp, int seed) {
+        Setup setup = new Setup(mode, false, catchUp, 2, false, List.of(0, -3, -7, 5, 12));
+
+        assertThat(run(setup, Set.of(), seed, true)).isNull();
+    }
+
     /** {@link JobSearchTest} finds the rare case of the remaining rule. */
     @ParameterizedTest
     @CsvSource({

@@ -73,6 +73,9 @@ final class JobWorld {
 
     private record Begin(long token, boolean wasSilent) {}
 
+    /** The slots between these two, which the claim of {@code end} has skipped. */
+    private record Gap(Instant start, Instant end) {}
+
     private final Setup setup;
     private final Bounds bounds;
     private final Set<JobRule> removed;
@@ -81,6 +84,11 @@ final class JobWorld {
     private final List<Node> nodes = new ArrayList<>();
     private final Map<Instant, Begin> begun = new LinkedHashMap<>();
     private final List<Instant> committed = new ArrayList<>();
+    /** Kept only if rows are deleted. */
+    private final List<Gap> gaps = new ArrayList<>();
+    /** The gaps whose claims a recreated row lacks. Their own rows may still exist, or be written later. */
+    private final List<Gap> forgottenGaps = new ArrayList<>();
+
     private int time = START;
     private int elections;
     private int faults;
@@ -335,6 +343,13 @@ final class JobWorld {
         if (key.equals(RowKey.LAST) && expected == null && time > START) {
             forgetRunsUnknownTo(node);
         }
+        if (bounds.deletesRows()
+                && expected instanceof Run before
+                && next instanceof Run claim
+                && key.equals(RowKey.LAST)
+                && slots.nextSlotAfter(before.slot()).isBefore(claim.slot())) {
+            gaps.add(new Gap(before.slot(), claim.slot()));
+        }
         store.put(key, next);
         if (next instanceof Lock) {
             node.lastHeartbeat = time;
@@ -345,20 +360,25 @@ final class JobWorld {
 
     /** The node writes a row that has vanished. Only the runs whose end it has not seen may be repeated. */
     private void forgetRunsUnknownTo(Node node) {
-        Run seen = node.seenRow;
+        // A row with the token 0 shows no run.
+        Run seen = node.seenRow == null || node.seenRow.token() == 0 ? null : node.seenRow;
         Predicate<Instant> isUnknown =
                 slot -> seen == null || slot.isAfter(seen.slot()) || (slot.equals(seen.slot()) && !seen.done());
         begun.keySet().removeIf(isUnknown);
         committed.removeIf(isUnknown);
+        gaps.stream()
+                .filter(gap -> seen == null || gap.end().isAfter(seen.slot()))
+                .forEach(forgottenGaps::add);
         tokenOfLastClaim = 0;
         // An outdated row makes a slot look late to the polls that are in progress.
         nodes.forEach(each -> each.isSlotLate |= each.isPolling);
         nodes.forEach(each -> each.isClaimForgotten |=
                 each != node && each.work == null && !each.kernel.needsToken() && each.isPolling);
-        nextToCommit =
-                seen == null || seen.token() == 0 ? null : seen.done() ? slots.nextSlotAfter(seen.slot()) : seen.slot();
+        nextToCommit = seen == null ? null : seen.done() ? slots.nextSlotAfter(seen.slot()) : seen.slot();
         recreations.merge(
-                seen == null ? "new process" : node.hasSeenRowAsFollower ? "follower" : "leader", 1, Integer::sum);
+                node.seenRow == null ? "new process" : node.hasSeenRowAsFollower ? "follower" : "leader",
+                1,
+                Integer::sum);
     }
 
     private void heartbeat(Node node) {
@@ -373,7 +393,7 @@ final class JobWorld {
         node.work = work;
         active = null;
         node.wasSilent |= wasLockDeleted;
-        if (node.isClaimForgotten) {
+        if (node.isClaimForgotten || isInForgottenGap(work)) {
             node.isClaimForgotten = false;
             return;
         }
@@ -396,6 +416,13 @@ final class JobWorld {
         }
     }
 
+    /** A stated limit: a slot of such a gap may run twice, once for a leader whose clock is behind the last run. */
+    private boolean isInForgottenGap(Step.Work work) {
+        Instant slot = work.run().slot();
+        return !work.key().equals(RowKey.LAST)
+                && forgottenGaps.stream().anyMatch(gap -> slot.isAfter(gap.start()) && slot.isBefore(gap.end()));
+    }
+
     private void endWork(Node node, Kind how) {
         Step.Work work = node.work;
         Outcome outcome = how == Kind.END_WORK ? Outcome.ENDED : Outcome.UNFINISHED;
@@ -403,7 +430,7 @@ final class JobWorld {
             Run expected = setup.mode() == Mode.EXACTLY_ONCE ? work.run() : work.before();
             boolean commits = how != Kind.FAIL_WORK
                     && replace(node, work.key(), expected, work.run().asDone());
-            if (commits) {
+            if (commits && !isInForgottenGap(work)) {
                 commit(work.run().slot());
             }
             Outcome failed = setup.mode() == Mode.EXACTLY_ONCE ? Outcome.FAILED : Outcome.UNFINISHED;
