@@ -8,12 +8,11 @@ import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /**
  * Checks the liveness property {@code agreed-leader} (guarantee L1 in {@code docs/concepts/guarantees.md}): within a
  * time bound after the last fault, all running nodes agree on one leader. Nothing is required if no majority is
- * running, if a link between two running nodes stays cut, or if the run ends before the bound has passed.
+ * running and can vote, if a link between two running nodes stays cut, or if the run ends before the bound has passed.
  *
  * <p>An agreement from before the last fault counts only if it lasts for the bound. If it ends earlier, the bound begins
  * again, because a lost message or a leadership transfer may have ended it just before the deadline.
@@ -22,7 +21,7 @@ final class AgreedLeaderCheck implements Checker {
     private final LeaderView view;
     private final FaultScheduler faults;
     private final NodeHealth health;
-    private final LongSupplier bound;
+    private final SystemRun system;
     /** Whether an agreement from before the last fault counts at once, as up to release 0.7. */
     private final boolean legacy;
 
@@ -33,19 +32,19 @@ final class AgreedLeaderCheck implements Checker {
     private long lastAgreedNanos;
 
     AgreedLeaderCheck(
-            LeaderView view, FaultScheduler faults, NodeHealth health, LongSupplier bound, Scenario.Cluster cluster) {
+            LeaderView view, FaultScheduler faults, NodeHealth health, SystemRun system, Scenario.Cluster cluster) {
         this.legacy = LibrarySettings.isOn(cluster, LibrarySettings.LEGACY_CHECKS);
         this.predatesRelease010 = LibrarySettings.predatesRelease010(cluster);
         this.health = health;
         this.view = view;
         this.faults = faults;
-        this.bound = bound;
+        this.system = system;
     }
 
     @Override
     public void after(Occurrence o, World world) {
         long faultEnd = faults.lastFaultEndNanos();
-        long boundNanos = bound.getAsLong();
+        long boundNanos = system.agreedWithinNanos();
         boolean agreed = view.agreedLeader(world) != null;
         boolean isNew = agreed && !wasAgreed && !o.isFaultOrRepair();
         wasAgreed = agreed;
@@ -75,12 +74,22 @@ final class AgreedLeaderCheck implements Checker {
         }
     }
 
-    private static boolean canAgree(World world) {
+    private boolean canAgree(World world) {
         List<NodeId> running = world.nodes().stream()
                 .filter(node -> world.isUp(node) && !world.isPaused(node))
                 .toList();
-        return 2 * running.size() > world.nodes().size()
+        return 2 * countVotes(running, world) > world.nodes().size()
                 && running.stream().allMatch(from -> reachesAll(from, running, world));
+    }
+
+    /** A new node that is too late to found the cluster gets its vote only when all other voters have answered. */
+    private long countVotes(List<NodeId> running, World world) {
+        long admitted = running.stream()
+                .filter(node -> system.hasRegainedVote(node, world))
+                .count();
+        boolean mustAllGetVotes =
+                admitted == 0 || running.size() == world.nodes().size();
+        return mustAllGetVotes || predatesRelease010 ? running.size() : admitted;
     }
 
     private static boolean reachesAll(NodeId from, List<NodeId> nodes, World world) {

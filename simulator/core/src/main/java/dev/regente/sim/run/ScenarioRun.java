@@ -430,8 +430,7 @@ public final class ScenarioRun {
             simulation.judge(createJudge());
             checks.checkers().forEach(simulation::watch);
             if (systemRun.agreedWithinNanos() > 0) {
-                simulation.watch(new AgreedLeaderCheck(
-                        view, scheduledFaults, health, systemRun::agreedWithinNanos, scenario.cluster()));
+                simulation.watch(new AgreedLeaderCheck(view, scheduledFaults, health, systemRun, scenario.cluster()));
             }
             scheduledFaults.schedule(scenario.faults());
             simulation.watch(scheduledFaults);

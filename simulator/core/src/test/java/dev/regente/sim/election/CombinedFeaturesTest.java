@@ -20,9 +20,11 @@ import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -262,6 +264,30 @@ class CombinedFeaturesTest {
         assertThat(outcome.findings().get(0).detail()).contains("does not know the longer lease of n3");
     }
 
+    private static ScenarioRun.Outcome runWrapped(Scenario scenario, Consumer<SystemRun> change) {
+        SystemRun wrapper = mock(SystemRun.class, delegatesTo(new ElectionSystem().open(scenario)));
+        change.accept(wrapper);
+        SystemUnderTest system = mock(SystemUnderTest.class, delegatesTo(new ElectionSystem()));
+        doReturn(wrapper).when(system).open(any());
+        return new ScenarioRun(system, scenario).run();
+    }
+
+    /** No election meets this bound. In the first row, node 2 is too late to found the cluster, and waits for node 3. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            { at: 0s, partition: [[1, 3], [2]], heal: 300ms }, { at: 300ms, crash: 3 } | none
+            { at: 0s, crash: 3 }                                                       | agreed-leader
+            { at: 1s, crash: 3 }                                                       | agreed-leader
+            """)
+    void agreementIsDemandedOnlyOfNodesThatCanGetTheirVotes(String faults, String failure) {
+        Scenario scenario = ScenarioYaml.read("late starter", "until: 2s\nfaults: [" + faults + "]");
+
+        ScenarioRun.Outcome outcome =
+                runWrapped(scenario, wrapper -> doReturn(1L).when(wrapper).agreedWithinNanos());
+
+        assertThat(outcome.firstFailure()).startsWith(failure);
+    }
+
     /** A system of one's own may wrap the library's, and forward only the methods that an earlier release had. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -276,15 +302,11 @@ class CombinedFeaturesTest {
                   - { at: 3s, crash: 1, for: 10ms }
                   - { at: 3s, wipe: 1 }
                 """);
-        SystemRun library = new ElectionSystem().open(scenario);
-        SystemRun wrapper = mock(SystemRun.class, delegatesTo(library));
-        if (!forwardsWatchAssumptions) {
-            doNothing().when(wrapper).watchAssumptions(any(), any());
-        }
-        SystemUnderTest system = mock(SystemUnderTest.class, delegatesTo(new ElectionSystem()));
-        doReturn(wrapper).when(system).open(any());
-
-        ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run();
+        ScenarioRun.Outcome outcome = runWrapped(scenario, wrapper -> {
+            if (!forwardsWatchAssumptions) {
+                doNothing().when(wrapper).watchAssumptions(any(), any());
+            }
+        });
 
         assertThat(outcome.firstFailure()).isEqualTo("none");
         assertThat(outcome.findings().get(0).detail()).contains("only voter");
