@@ -3,6 +3,7 @@ package dev.regente.election.founding;
 import static dev.regente.election.founding.EditedCluster.MILLI;
 import static dev.regente.election.founding.EditedCluster.SECOND;
 
+import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.confirmation.NonVoting;
 import dev.regente.election.founding.EditedCluster.Disk;
 import dev.regente.election.founding.EditedCluster.Kind;
@@ -309,7 +310,22 @@ final class RandomOperator {
             replace(node, false);
         } else if (hasObstacle(node, NonVoting.Cause.REPLACES_WITH_OTHERS_LOST)) {
             replace(node, true);
+        } else if (node.listElections().stream().anyMatch(this::knowsOnlyLostDiskOfAVoter)) {
+            // No log advises this, but the guarantees do.
+            cluster.reached.add("advice: forget a lost disk");
+            cluster.wipe(node.machine);
         }
+    }
+
+    /** A new node that has met a lost disk ignores its successor, whose answer it needs. */
+    private boolean knowsOnlyLostDiskOfAVoter(ElectionKernel election) {
+        NonVoting obstacle = election.findObstacle();
+        return obstacle != null
+                && obstacle.cause() == NonVoting.Cause.NEW
+                && cluster.nodes().stream()
+                        .filter(peer -> obstacle.nodes().contains(peer.id) && peer.isReady())
+                        .anyMatch(peer -> election.termRecord().listPeerDisks(peer.id::equals).stream()
+                                .anyMatch(known -> known != peer.disk.identity));
     }
 
     /** A forced node cannot recognise a list that the dropped voters have chosen later, so its log asks the operator. */
