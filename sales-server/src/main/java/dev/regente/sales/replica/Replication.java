@@ -346,7 +346,10 @@ final class Replication {
         }
         follower.round = Math.max(follower.round, Math.min(m.round(), round));
         long at = m.previous().index();
-        boolean stale = follower.probing ? at != follower.probe : at <= follower.durable;
+        // A heartbeat tests the base of the log instead of a probe that has been compacted.
+        boolean answersProbe = at == follower.probe
+                || (at > follower.probe && at == log.base().index() && !state.ignoresMismatchAtBase);
+        boolean stale = follower.probing ? !answersProbe : at <= follower.durable;
         if (stale || at > log.lastIndex()) {
             state.reportProtocolStep("ignored-late-answer", "from", from, "answer", "append-mismatch");
             return;

@@ -37,6 +37,23 @@ class CoordinatorTest {
         assertThat(kernel.findMembershipChangeBlocker(withoutSecond)).isEmpty();
     }
 
+    /** The opening entry for node 3 was lost, and is compacted before that node answers. */
+    @Test
+    void followerWhoseProbeWasCompactedGetsASnapshot() {
+        TestReplica node = TestReplica.serving();
+        for (int i = 0; i < TestReplica.SMALL.limits().keptEntries(); i++) {
+            node.ask(new Propose(i, payload("a")));
+            node.makeDurable();
+            node.receive(N2, new Ack(1, i + 2, i + 2, 0, 0));
+        }
+        node.ask(new ReplicaRequest.Compact(1));
+        assertThat(node.fire("beat")).anyMatch(effect -> effect.startsWith("to n3 Append[term=1, previous=1.1,"));
+
+        node.receive(N3, new Mismatch(1, at(1, 1), Position.START, 1));
+
+        assertThat(node.fire("beat")).anyMatch(effect -> effect.startsWith("to n3 Install["));
+    }
+
     private static Position at(long term, long index) {
         return new Position(term, index);
     }

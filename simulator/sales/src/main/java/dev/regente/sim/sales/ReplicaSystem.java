@@ -29,10 +29,6 @@ public final class ReplicaSystem implements SystemUnderTest {
             throw new ScenarioException("workload.app must be one of " + RandomWorkload.ALL.keySet() + ", not "
                     + scenario.workload().app());
         }
-        return new WorstCaseElectionSimulation(
-                scenario.cluster().ids().size(),
-                Set.of(),
-                mix,
-                scenario.cluster().fixedResend());
+        return new WorstCaseElectionSimulation(scenario.cluster().ids().size(), Set.of(), mix, scenario.cluster());
     }
 }

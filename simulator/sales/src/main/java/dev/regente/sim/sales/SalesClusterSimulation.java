@@ -148,7 +148,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 installed,
                 removed,
                 status);
-        return startsAsServer ? replica.besideElection() : replica;
+        return startsAsServer ? replica.besideElection() : replica.ignoringMismatchAtBase();
     }
 
     @Override

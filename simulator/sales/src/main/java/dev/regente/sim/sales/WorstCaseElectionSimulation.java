@@ -15,6 +15,8 @@ import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.Scenario;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +44,7 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
     private final ReplicaConfig config;
     private final Set<ReplicaRule> removed;
     private final RandomWorkload mix;
+    private final boolean predatesRelease010;
     private final ReplicaChecker checker = new ReplicaChecker();
     private final Map<Long, NodeId> holders = new TreeMap<>();
     private final Set<NodeId> failed = new TreeSet<>();
@@ -54,15 +57,16 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
     private long lastRequest;
 
     WorstCaseElectionSimulation(int nodes, Set<ReplicaRule> removed, RandomWorkload mix) {
-        this(nodes, removed, mix, false);
+        this(nodes, removed, mix, Scenario.Cluster.DEFAULT);
     }
 
-    WorstCaseElectionSimulation(int nodes, Set<ReplicaRule> removed, RandomWorkload mix, boolean fixedResend) {
+    WorstCaseElectionSimulation(int nodes, Set<ReplicaRule> removed, RandomWorkload mix, Scenario.Cluster cluster) {
         this.roster = Roster.of(nodes);
         this.config = new ReplicaConfig(
                 new ReplicaConfig.Timing(20 * MILLI, 100 * MILLI, SECOND, SECOND / 2, SECOND / 2, SECOND, SECOND),
                 new ReplicaConfig.Limits(mix.batch(), 1_000, 64, 2, 64, 20, 2, 200),
-                fixedResend);
+                cluster.fixedResend());
+        this.predatesRelease010 = LibrarySettings.predatesRelease010(cluster);
         this.removed = removed;
         this.mix = mix;
         this.stepsLeft = mix.steps();
@@ -75,8 +79,9 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
         List<Value> applied = world.disk(node).durable(PositionOnlyApplication.PART, PositionOnlyApplication.STORE);
         long index = PositionOnlyApplication.readAppliedPosition(applied).index();
         Position installed = PositionOnlyApplication.readInstalledPosition(applied);
+        ReplicaKernel replica = new ReplicaKernel(roster, node, config, index, installed, removed);
         return List.of(
-                new Part<>(PART, new ReplicaKernel(roster, node, config, index, installed, removed)),
+                new Part<>(PART, predatesRelease010 ? replica.ignoringMismatchAtBase() : replica),
                 new Part<>(
                         PositionOnlyApplication.PART,
                         new PositionOnlyApplication().savingNoticesIf(!world.hasFingerprint())));
