@@ -14,6 +14,7 @@ import dev.regente.support.Seeds;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +64,19 @@ class RestoredNodesTest {
             return new ScenarioRun(this, calm).run().violations();
         }
 
+        /** A node that has missed the founding must hear where each voter's log ends, which a refused node does not say. */
+        boolean hasNoMajorityWithoutLateNodes() {
+            List<NodeId> nodes = simulation.world.nodes();
+            List<Integer> refused = listRefusedNodes();
+            long voting = nodes.stream()
+                    .filter(node -> !refused.contains(node.number()))
+                    .filter(node -> simulation.backups.containsKey(node)
+                            || SalesClusterSimulation.findReplica(simulation.world, node)
+                                    .canVote())
+                    .count();
+            return !refused.isEmpty() && 2 * voting <= nodes.size();
+        }
+
         List<Integer> listRefusedNodes() {
             return simulation.world.nodes().stream()
                     .filter(node -> SalesClusterSimulation.findReplica(simulation.world, node)
@@ -89,9 +103,28 @@ class RestoredNodesTest {
         RestoredNodes nodes = new RestoredNodes(row);
         assertThat(nodes.runWithoutFaults()).isEmpty();
         assertThat(nodes.listRefusedNodes()).hasToString(refused);
-        for (long seed : Seeds.of(2, 100)) {
-            assertThat(nodes.runWithFaults(seed)).as("seed %s", seed).isEmpty();
+        int[] seeds = Seeds.of(2, 100);
+        int waiting = 0;
+        for (long seed : seeds) {
+            List<Violation> violations = nodes.runWithFaults(seed);
+            boolean waits =
+                    nodes.listRefusedNodes().toString().equals(refused) && nodes.hasNoMajorityWithoutLateNodes();
+            assertThat(violations)
+                    .as("seed %s", seed)
+                    .allMatch(each -> waits && each.property().equals("Agreed"));
+            waiting += waits ? 1 : 0;
         }
+        assertThat(waiting).as("runs that wait for the operator").isLessThanOrEqualTo(seeds.length / 10);
+    }
+
+    @Test
+    void emptyNodeThatMissedTheFoundingWaitsBesideARefusedOne() {
+        RestoredNodes nodes = new RestoredNodes("- - 1.200");
+
+        assertThat(nodes.runWithFaults(342779452))
+                .extracting(Violation::property)
+                .containsExactly("Agreed");
+        assertThat(nodes.hasNoMajorityWithoutLateNodes()).isTrue();
     }
 
     @ParameterizedTest
