@@ -393,8 +393,14 @@ final class JobWorld {
         node.work = work;
         active = null;
         node.wasSilent |= wasLockDeleted;
-        if (node.isClaimForgotten || isInForgottenGap(work)) {
+        if (node.isClaimForgotten) {
             node.isClaimForgotten = false;
+            return;
+        }
+        for (Node other : nodes) {
+            check(other == node || other.work == null || other.wasSilent || node.wasSilent, "two runs overlap");
+        }
+        if (isInForgottenGap(work)) {
             return;
         }
         Begin first = begun.put(work.run().slot(), new Begin(work.run().token(), node.wasSilent));
@@ -406,9 +412,6 @@ final class JobWorld {
                 && first.token() == work.run().token()
                 && (first.wasSilent() || node.wasSilent);
         check(first == null || setup.repeats() || setup.mode() != Mode.PLAIN || isKnownLimit, "a slot begins twice");
-        for (Node other : nodes) {
-            check(other == node || other.work == null || other.wasSilent || node.wasSilent, "two runs overlap");
-        }
         // A paused run may begin long after its claim. In a transaction, the claim comes only with the commit.
         if (work.key().equals(RowKey.LAST) && !node.wasSilent && setup.mode() != Mode.IN_TRANSACTION) {
             check(work.run().token() >= tokenOfLastClaim, "a token decreases");
