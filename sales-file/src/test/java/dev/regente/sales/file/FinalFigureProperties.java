@@ -38,6 +38,8 @@ class FinalFigureProperties {
         PRICES_CALLED_AMOUNT,
         /** Totals of orders without an order number look like sales of equal amounts. */
         ORDERS_WITHOUT_NUMBER,
+        /** An order's "Total" after the quantity repeats only once, so it looks like two items with equal totals. */
+        SINGLE_REPEAT_AFTER_QUANTITY,
         /** Discounts that are not shown take more than half, so the final figure looks like a tax or a fee. */
         LARGE_HIDDEN_DISCOUNT
     }
@@ -78,6 +80,12 @@ class FinalFigureProperties {
     }
 
     static Shape shapeOf(TillTable table) {
+        if (table.heading(ORDER_TOTAL).equals("Total")
+                && table.showsSideBySide(QUANTITY, ORDER_TOTAL)
+                && table.countFurtherItems() == 1
+                && Stream.of(TOTAL, SUBTOTAL, PRICE).noneMatch(table::shows)) {
+            return Shape.SINGLE_REPEAT_AFTER_QUANTITY;
+        }
         if (Stream.of(TOTAL, SUBTOTAL, PRICE, ORDER_TOTAL).anyMatch(table::addsUp)
                 || (table.shows(ORDER_TOTAL) && table.shows(ORDER))) {
             boolean isSmall = 2 * table.trueSum().unscaledValue().longValue() < table.sum(SUBTOTAL);

@@ -145,6 +145,17 @@ final class TillTable {
         return shows(column) && sum(column) == trueSum;
     }
 
+    /** Returns whether the table shows the second column directly after the first. */
+    boolean showsSideBySide(Column first, Column second) {
+        return shows(first) && shown.indexOf(second) == shown.indexOf(first) + 1;
+    }
+
+    /** Returns the number of lines that continue an order. */
+    long countFurtherItems() {
+        return lines.size()
+                - lines.stream().map(line -> line.get(Column.ORDER)).distinct().count();
+    }
+
     String text() {
         StringBuilder text = new StringBuilder(join("Date", "Item", headings::get));
         for (int i = 0; i < lines.size(); i++) {
