@@ -129,7 +129,11 @@ final class FoundingInvariants {
 
     /** Returns whether a node was forced to go on without this restored node, and cannot tell it so. */
     boolean isRestoredAndUnknownToForcedNode(EditedNode node) {
-        return isRestoredWithoutLineage(node.disk) && !forced.isUnknown() && !forcedDisks.contains(node.disk);
+        return isRestoredWithoutLineage(node.disk) && isUnknownToForcedNode(node);
+    }
+
+    boolean isUnknownToForcedNode(EditedNode node) {
+        return !forced.isUnknown() && !forcedDisks.contains(node.disk);
     }
 
     void onDecision(EditedNode node) {

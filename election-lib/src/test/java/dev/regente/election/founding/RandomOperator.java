@@ -306,6 +306,9 @@ final class RandomOperator {
             // No log advises this, but the guarantees do.
             cluster.reached.add("exempt " + Exemption.RESTORED_NODE_NOT_DROPPED);
             cluster.wipe(node.machine);
+        } else if (alarmsForcedNodeThatCannotDropIt(node)) {
+            cluster.reached.add("advice: keep one cluster");
+            cluster.wipe(node.machine);
         } else if (hasObstacle(node, NonVoting.Cause.UNKNOWN) && cluster.wiped.contains(node.machine)) {
             replace(node, false);
         } else if (hasObstacle(node, NonVoting.Cause.REPLACES_WITH_OTHERS_LOST)) {
@@ -326,6 +329,15 @@ final class RandomOperator {
                         .filter(peer -> obstacle.nodes().contains(peer.id) && peer.isReady())
                         .anyMatch(peer -> election.termRecord().listPeerDisks(peer.id::equals).stream()
                                 .anyMatch(known -> known != peer.disk.identity));
+    }
+
+    /** A voter that has joined the dropped ones without the forced node runs on. The alarm says to erase one side. */
+    private boolean alarmsForcedNodeThatCannotDropIt(EditedNode node) {
+        return cluster.invariants.isUnknownToForcedNode(node)
+                && !node.plan().lineage().isForced()
+                && cluster.nodes().stream()
+                        .anyMatch(other -> other.plan().lineage().isForced()
+                                && other.decision.foreign().containsKey(node.id));
     }
 
     /** A forced node cannot recognise a list that the dropped voters have chosen later, so its log asks the operator. */
