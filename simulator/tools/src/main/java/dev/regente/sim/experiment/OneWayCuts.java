@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** Measures how a cluster of five nodes with a leader reacts when links are permanently cut in one direction. */
 public final class OneWayCuts implements Experiment {
@@ -37,11 +38,12 @@ public final class OneWayCuts implements Experiment {
      * The effect of a cut in one run.
      *
      * @param leader the leader at the end
-     * @param changes the number of times that a leader was elected after the cut
+     * @param elections the number of times that a leader was elected after the cut
+     * @param changes these elections, without those in which the new leader only renewed its token
      * @param settledMillis the time from the cut to the last election of a leader; 0 if there was none
      * @param leaderlessMillis the time without a leader
      */
-    record Effect(int leader, int changes, double settledMillis, double leaderlessMillis) {}
+    record Effect(int leader, int elections, int changes, double settledMillis, double leaderlessMillis) {}
 
     /**
      * Lists the cuts to try, in the notation of scenario files. There is one cut for each direction of each link, such
@@ -74,11 +76,16 @@ public final class OneWayCuts implements Experiment {
         List<?> leaders = (List<?>) outcome.report().get("leaders");
         double leaderless = (1 - (double) outcome.report().get("availability")) * END_MILLIS;
         if (leaders.isEmpty()) {
-            return new Effect(LEADER, 0, 0, leaderless);
+            return new Effect(LEADER, 0, 0, 0, leaderless);
         }
         Map<?, ?> last = (Map<?, ?>) leaders.get(leaders.size() - 1);
         double settled = (double) last.get("atMillis") - CUT_MILLIS;
-        return new Effect((int) last.get("node"), leaders.size(), settled, leaderless);
+        List<?> nodes =
+                leaders.stream().map(each -> ((Map<?, ?>) each).get("node")).toList();
+        long renewals = IntStream.range(1, nodes.size())
+                .filter(i -> nodes.get(i).equals(nodes.get(i - 1)))
+                .count();
+        return new Effect((int) last.get("node"), nodes.size(), nodes.size() - (int) renewals, settled, leaderless);
     }
 
     @Override

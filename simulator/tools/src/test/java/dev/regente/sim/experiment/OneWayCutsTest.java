@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.support.Seeds;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,9 +18,18 @@ class OneWayCutsTest {
             for (long seed : Seeds.of(1, 5)) {
                 OneWayCuts.Effect effect = OneWayCuts.measureEffectOfCut(algorithm, safety, cut, seed);
                 assertThat(effect.changes()).as(cut + ", seed " + seed).isLessThanOrEqualTo(1);
+                assertThat(effect.elections()).as(cut + ", seed " + seed).isLessThanOrEqualTo(2);
                 assertThat(effect.settledMillis()).as(cut + ", seed " + seed).isLessThan(9_000);
             }
         }
+    }
+
+    /** Node 4 becomes a candidate just as node 3 wins, so node 3 needs a token above that candidate's term. */
+    @Test
+    void renewedTokenIsNoChangeOfLeader() {
+        OneWayCuts.Effect effect = OneWayCuts.measureEffectOfCut("bully", "leased", "5->any", 1016218268);
+        assertThat(effect.elections()).isEqualTo(2);
+        assertThat(effect.changes()).isEqualTo(1);
     }
 
     @ParameterizedTest
