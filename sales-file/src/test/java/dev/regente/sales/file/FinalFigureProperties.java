@@ -1,11 +1,13 @@
 package dev.regente.sales.file;
 
 import static dev.regente.sales.file.TillTable.Column.DISCOUNT;
+import static dev.regente.sales.file.TillTable.Column.FREIGHT;
 import static dev.regente.sales.file.TillTable.Column.ORDER;
 import static dev.regente.sales.file.TillTable.Column.ORDER_TOTAL;
 import static dev.regente.sales.file.TillTable.Column.PRICE;
 import static dev.regente.sales.file.TillTable.Column.QUANTITY;
 import static dev.regente.sales.file.TillTable.Column.SUBTOTAL;
+import static dev.regente.sales.file.TillTable.Column.TAX;
 import static dev.regente.sales.file.TillTable.Column.TOTAL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,7 +43,11 @@ class FinalFigureProperties {
         /** An order's "Total" after the quantity repeats only once, so it looks like two items with equal totals. */
         SINGLE_REPEAT_AFTER_QUANTITY,
         /** Discounts that are not shown take more than half, so the final figure looks like a tax or a fee. */
-        LARGE_HIDDEN_DISCOUNT
+        LARGE_HIDDEN_DISCOUNT,
+        /** So it does if the discounts are shown, but a hidden tax or freight keeps the columns from adding up. */
+        LARGE_DISCOUNT_AND_HIDDEN_SURCHARGE,
+        /** A net amount beside a fee for delivery and a hidden discount looks like what a card's fee has left. */
+        NET_AMOUNT_BESIDE_A_FEE
     }
 
     enum Outcome {
@@ -76,6 +82,13 @@ class FinalFigureProperties {
                             table.showsUnderKnownHeading(column) ? "known" : table.shows(column) ? "unknown" : "absent")
                     .coverage(headings -> List.of("known", "unknown", "absent")
                             .forEach(heading -> headings.check(heading).percentage(share -> share >= 5))));
+        } else if (outcome == Outcome.WRONG
+                && (shape == Shape.LARGE_DISCOUNT_AND_HIDDEN_SURCHARGE || shape == Shape.NET_AMOUNT_BESIDE_A_FEE)) {
+            assertThat(Upload.check(table.text().getBytes(UTF_8), List.of())
+                            .summary()
+                            .notes())
+                    .as("a note with %s in%n%s", table.trueSum(), table.text())
+                    .anyMatch(note -> note.arguments().contains(table.trueSum()));
         }
     }
 
@@ -89,7 +102,15 @@ class FinalFigureProperties {
         if (Stream.of(TOTAL, SUBTOTAL, PRICE, ORDER_TOTAL).anyMatch(table::addsUp)
                 || (table.shows(ORDER_TOTAL) && table.shows(ORDER))) {
             boolean isSmall = 2 * table.trueSum().unscaledValue().longValue() < table.sum(SUBTOTAL);
-            return isSmall && !table.shows(DISCOUNT) ? Shape.LARGE_HIDDEN_DISCOUNT : Shape.READABLE;
+            if (isSmall && !table.shows(DISCOUNT)) {
+                return Shape.LARGE_HIDDEN_DISCOUNT;
+            } else if (isSmall && (table.hides(TAX) || table.hides(FREIGHT))) {
+                return Shape.LARGE_DISCOUNT_AND_HIDDEN_SURCHARGE;
+            }
+            boolean looksLikeFee = table.hides(DISCOUNT)
+                    && table.heading(FREIGHT).startsWith("Taxa")
+                    && table.heading(TOTAL).startsWith("Net");
+            return looksLikeFee ? Shape.NET_AMOUNT_BESIDE_A_FEE : Shape.READABLE;
         }
         boolean isPriceTimesQuantity = table.shows(PRICE)
                 && table.sum(SUBTOTAL) == table.trueSum().unscaledValue().longValue();

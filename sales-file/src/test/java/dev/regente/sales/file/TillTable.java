@@ -126,6 +126,11 @@ final class TillTable {
         return shown.contains(column);
     }
 
+    /** Returns whether the till has used a column that the table does not show. */
+    boolean hides(Column column) {
+        return !shows(column) && sum(column) > 0;
+    }
+
     boolean showsUnderKnownHeading(Column column) {
         return shows(column) && !unknown.contains(column);
     }
