@@ -179,6 +179,8 @@ public final class BullyNominator implements Nominator {
         } else if (body instanceof Alive alive) {
             if (phase == Phase.ASKING && isCurrentRound(alive.toBoot(), alive.round())) {
                 waitForHigherNode(from, alive.withinNanos());
+            } else if (phase == Phase.STANDING && isCurrentRound(alive.toBoot(), alive.round())) {
+                handleLateAlive(from);
             }
         } else if (body instanceof Cannot cannot) {
             if (isCurrentRound(cannot.toBoot(), cannot.round())) {
@@ -203,6 +205,13 @@ public final class BullyNominator implements Nominator {
         long ownWait = confirmation.waitAfterStartNanos();
         long shortest = ownWait == 0 ? 1 : ownWait + node.deadlines().nomineeTimeoutNanos();
         node.startTimer(COORDINATOR, Math.max(shortest, Math.min(withinNanos, longest)));
+    }
+
+    /** One late answer may be chance. But if the answers are always late, the two nodes keep splitting the vote. */
+    private void handleLateAlive(NodeId higher) {
+        if (failedNominees.hasFailedRepeatedly(higher) && !node.settings().has(LegacyBehaviour.IGNORES_LATE_OK)) {
+            node.deadlines().recordLateNomination(preVote.number());
+        }
     }
 
     private void handleCannot(NodeId higher) {

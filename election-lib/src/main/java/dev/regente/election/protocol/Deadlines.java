@@ -95,6 +95,12 @@ public final class Deadlines {
         isSlow |= term <= missedTerm;
     }
 
+    /** Records that a higher node has answered in this round after its deadline, and switches to the long deadlines. */
+    public void recordLateNomination(long round) {
+        recordMissedRound(round);
+        isSlow = true;
+    }
+
     /** Records that a voter did not acknowledge a ring message in time. */
     public void recordMissedHop(NodeId voter, long hop) {
         missedHops.put(voter, hop);

@@ -27,6 +27,12 @@ public final class FailedNominees {
         return entry != null && localNode.now() - entry.untilNanos() < 0;
     }
 
+    /** Returns whether the given node has failed more than once since there was a leader. */
+    public boolean hasFailedRepeatedly(NodeId node) {
+        SkipPeriod entry = nodes.get(node);
+        return entry != null && entry.forNanos() > localNode.settings().timeoutNanos();
+    }
+
     /** Records a failure of the given node. After its first failure, the node is skipped for one timeout. */
     public void recordFailure(NodeId node) {
         long shortest = localNode.settings().timeoutNanos();

@@ -21,7 +21,9 @@ public enum LegacyBehaviour {
     /** A node of a ring waits for a lower-ranked nominee, even if it has voted in a higher term since. */
     ACCEPTS_OUTDATED_NOMINATION,
     /** A classic ring forwards every copy of a message, as up to release 0.6. */
-    FORWARDS_EVERY_COPY;
+    FORWARDS_EVERY_COPY,
+    /** Bully keeps its short deadlines although the answers of a higher node are late, as up to release 0.9. */
+    IGNORES_LATE_OK;
 
     /** How release 0.5 nominated, apart from having no {@link Stagger}. */
     public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Collections.unmodifiableSet(EnumSet.of(
@@ -30,4 +32,16 @@ public enum LegacyBehaviour {
             ASKS_LOST_LEADER,
             WAITS_FOR_SLOW_LAP,
             ACCEPTS_OUTDATED_NOMINATION));
+
+    /** Returns how a recording nominates, given whether its nodes stagger, and whether it is of a release up to 0.9. */
+    public static Set<LegacyBehaviour> ofNomination(boolean staggers, boolean predatesRelease010) {
+        Set<LegacyBehaviour> all = EnumSet.noneOf(LegacyBehaviour.class);
+        if (!staggers) {
+            all.addAll(NOMINATION_OF_0_5);
+        }
+        if (predatesRelease010) {
+            all.add(IGNORES_LATE_OK);
+        }
+        return all;
+    }
 }

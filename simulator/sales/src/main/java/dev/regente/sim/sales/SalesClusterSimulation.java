@@ -109,7 +109,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
                 .withTransferConsent(true)
                 .withStagger(scenario.cluster().staggers())
-                .withLegacy(scenario.cluster().staggers() ? Set.of() : LegacyBehaviour.NOMINATION_OF_0_5);
+                .withLegacy(LegacyBehaviour.ofNomination(scenario.cluster().staggers(), !startsAsServer));
         Application application = createApplication().savingNoticesIf(!world.hasFingerprint());
         if (applied.isEmpty() && backups.containsKey(node)) {
             application.advanceToSnapshot(backups.get(node));

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.election.NominationAlgorithm;
 import dev.regente.sim.property.Assumptions;
+import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -60,6 +63,16 @@ class SteadyLatencyTest {
                         network: { latency: 229076170ns }
                         storage: { sync: 1ms }
                         """).withSeed(seed));
+    }
+
+    /** One round trip meets the short deadline, but the two of an OK do not. All three remaining nodes must agree. */
+    @Test
+    void lowerNodeOfBullyNoticesThatEachOkIsLate() {
+        Scenario scenario = SteadyScenarios.draw(NominationAlgorithm.BULLY, "leased", 870201898);
+
+        SteadyScenarios.check(scenario);
+        Scenario earlier = scenario.with(scenario.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true"));
+        assertThat(new ScenarioRun(earlier).run().firstFailure()).startsWith("leader-within-bound");
     }
 
     private static Scenario rivals(String algorithm, String safety, int nodes, String latency, String sync) {
