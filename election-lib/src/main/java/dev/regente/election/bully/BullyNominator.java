@@ -210,7 +210,7 @@ public final class BullyNominator implements Nominator {
     /** One late answer may be chance. But if the answers are always late, the two nodes keep splitting the vote. */
     private void handleLateAlive(NodeId higher) {
         if (failedNominees.hasFailedRepeatedly(higher) && !node.settings().has(LegacyBehaviour.IGNORES_LATE_OK)) {
-            node.deadlines().recordLateNomination(preVote.number());
+            confirmation.onRepeatedLateAnswer(preVote.number());
         }
     }
 

@@ -597,6 +597,11 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     @Override
+    public void onRepeatedLateAnswer(long round) {
+        node.deadlines().recordLateNomination(round);
+    }
+
+    @Override
     public void withdraw() {
         candidate.endCampaign();
     }

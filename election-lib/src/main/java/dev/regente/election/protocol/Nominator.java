@@ -119,5 +119,11 @@ public interface Nominator {
 
         /** Gives up for now; the kernel calls {@link Nominator#begin} again later. */
         void backOff(String reason);
+
+        /**
+         * Reports that a higher node keeps answering only after this node has begun to campaign. That matters only to a
+         * majority, whose votes two candidates can split.
+         */
+        default void onRepeatedLateAnswer(long round) {}
     }
 }

@@ -46,6 +46,21 @@ class BullyNominatorTest {
         assertThat(two.decisions).containsExactly("campaign");
     }
 
+    /** The nominator leaves the deadlines alone, because with a lease store nothing would shorten them again. */
+    @Test
+    void secondLateAnswerIsReported() {
+        for (int attempt = 0; attempt < 2; attempt++) {
+            two.begin();
+            two.agree(1);
+            two.fire("ANSWER");
+            two.receive(3, new Alive(1, two.round(), 800 * MILLI));
+            two.failCampaign();
+            two.effects.pass(500);
+        }
+        assertThat(two.decisions).containsExactly("campaign", "campaign", "late");
+        assertThat(two.node().deadlines().isSlow()).isFalse();
+    }
+
     @Test
     void nodeWaitsForHigherOneThatAnswersForAsLongAsThatSays() {
         two.begin();

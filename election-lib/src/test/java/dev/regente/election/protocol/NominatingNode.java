@@ -133,6 +133,11 @@ public final class NominatingNode implements Nominator.Confirmation {
     }
 
     @Override
+    public void onRepeatedLateAnswer(long round) {
+        decisions.add("late");
+    }
+
+    @Override
     public void withdraw() {
         campaigning = false;
         decisions.add("withdraw");
