@@ -14,7 +14,6 @@ import dev.regente.support.Seeds;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,9 +69,8 @@ class RestoredNodesTest {
             List<Integer> refused = listRefusedNodes();
             long voting = nodes.stream()
                     .filter(node -> !refused.contains(node.number()))
-                    .filter(node -> simulation.backups.containsKey(node)
-                            || SalesClusterSimulation.findReplica(simulation.world, node)
-                                    .canVote())
+                    .filter(node -> SalesClusterSimulation.findReplica(simulation.world, node)
+                            .canVote())
                     .count();
             return !refused.isEmpty() && 2 * voting <= nodes.size();
         }
@@ -117,13 +115,12 @@ class RestoredNodesTest {
         assertThat(waiting).as("runs that wait for the operator").isLessThanOrEqualTo(seeds.length / 10);
     }
 
-    @Test
-    void emptyNodeThatMissedTheFoundingWaitsBesideARefusedOne() {
-        RestoredNodes nodes = new RestoredNodes("- - 1.200");
+    @ParameterizedTest
+    @CsvSource({"- - 1.200, 342779452", "1.200 1.5 1.5, 148309336"})
+    void nodeThatMissedTheFoundingWaitsBesideARefusedOne(String row, long seed) {
+        RestoredNodes nodes = new RestoredNodes(row);
 
-        assertThat(nodes.runWithFaults(342779452))
-                .extracting(Violation::property)
-                .containsExactly("Agreed");
+        assertThat(nodes.runWithFaults(seed)).extracting(Violation::property).containsExactly("Agreed");
         assertThat(nodes.hasNoMajorityWithoutLateNodes()).isTrue();
     }
 
