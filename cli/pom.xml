@@ -116,6 +116,16 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Unless this is set, a command that runs in the tests' process silences this logger for all later tests. -->
+            <org.slf4j.simpleLogger.log.dev.regente.election.leader>info</org.slf4j.simpleLogger.log.dev.regente.election.leader>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <!-- What the launcher runs: every jar in target/lib, and a stamp that says when. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

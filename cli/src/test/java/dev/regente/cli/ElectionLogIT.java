@@ -30,6 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
@@ -45,6 +46,7 @@ class ElectionLogIT {
     /** The founder that votes first says this. The other may have found it running by then. */
     private static final String FOUNDED = "INFO Node [13] has founded a new cluster without an answer from node 2.*";
 
+    private static final String LEADER_LOG_LEVEL = "org.slf4j.simpleLogger.log.dev.regente.election.leader";
     private static final Pattern LINE = Pattern.compile("\\b(INFO|WARN|ERROR)\\b.*? - (.*)");
     private static final String CAUSED_BY_LOAD =
             "INFO Node \\d (is now the leader|is no longer the leader|follows node|has had no leader) .*";
@@ -55,6 +57,14 @@ class ElectionLogIT {
     private final PrintStream standardError = System.err;
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
     private final List<Election> nodes = new ArrayList<>();
+
+    /** Fails at once if a command has silenced the logger, because each test would otherwise wait for minutes. */
+    @BeforeAll
+    static void requireFixedLogLevel() {
+        assertThat(System.getProperties().putIfAbsent(LEADER_LOG_LEVEL, "info"))
+                .as("%s, which cli/pom.xml sets", LEADER_LOG_LEVEL)
+                .isIn("info", null);
+    }
 
     @AfterEach
     void stopNodes() {
