@@ -598,7 +598,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     @Override
     public void onRepeatedLateAnswer(long round) {
-        node.deadlines().recordLateNomination(round);
+        node.deadlines().recordRepeatedLateAnswer(round);
     }
 
     @Override

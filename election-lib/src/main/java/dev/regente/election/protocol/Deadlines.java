@@ -96,7 +96,7 @@ public final class Deadlines {
     }
 
     /** Records that a higher node has answered in this round after its deadline, and switches to the long deadlines. */
-    public void recordLateNomination(long round) {
+    public void recordRepeatedLateAnswer(long round) {
         recordMissedRound(round);
         isSlow = true;
     }
