@@ -226,11 +226,26 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
             founding.get().onTerm(kernel.termRecord().promisedTerm());
         }
         long waitNanos = kernel.remainingWaitAfterRestartNanos(nanos);
-        VotingReport now =
-                new VotingReport(kernel.findObstacle(), kernel.hasVote(), waitNanos == 0 ? 0 : nanos + waitNanos);
+        VotingReport now = new VotingReport(findObstacle(), kernel.hasVote(), waitNanos == 0 ? 0 : nanos + waitNanos);
         if (!now.equals(voting)) {
             voting = now;
         }
+    }
+
+    private @Nullable NonVoting findObstacle() {
+        NonVoting obstacle = kernel.findObstacle();
+        return obstacle == null ? null : addIgnoredPeers(obstacle);
+    }
+
+    /** Adds the voters that a new disk awaits in vain: the kernel ignores them, because it knows other disks of theirs. */
+    private NonVoting addIgnoredPeers(NonVoting obstacle) {
+        if (obstacle.cause() != NonVoting.Cause.NEW) {
+            return obstacle;
+        }
+        List<NodeId> ignored = obstacle.nodes().stream()
+                .filter(peer -> loop().usesOtherDirectory(peer, kernel.findKnownDiskIdentity(peer)))
+                .toList();
+        return new NonVoting(obstacle.cause(), obstacle.nodes(), ignored, obstacle.number(), obstacle.text());
     }
 
     @Override
@@ -244,7 +259,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
 
     @Override
     public String describeNonVoting() {
-        NonVoting obstacle = kernel.findObstacle();
+        NonVoting obstacle = findObstacle();
         return obstacle == null || obstacle.cause() == NonVoting.Cause.STARTING
                 ? ""
                 : VotingReport.describe(obstacle, hasNamedElections()).description();
@@ -273,7 +288,8 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
         return isMentioned
                 ? explanation.with(
                         Explanation.NON_VOTING_IN_WORDS,
-                        VotingReport.describe(obstacle, hasNamedElections()).description())
+                        VotingReport.describe(addIgnoredPeers(obstacle), hasNamedElections())
+                                .description())
                 : explanation;
     }
 

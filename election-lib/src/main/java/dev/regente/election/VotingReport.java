@@ -99,18 +99,25 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
                                 + " restored nodes that report this. If they still wait, stop all nodes, and restore each"
                                 + " again. To keep the old cluster instead, move this node's data directory away, and run "
                                 + replace);
-            case NEW ->
-                new VotingState(
-                        Kind.NEW_DISK,
-                        "its data directory is new, and it is waiting to hear from "
-                                + (obstacle.nodes().isEmpty() ? "its peers" : nodes)
-                                + ". This is normal on a first start");
+            case NEW -> new VotingState(Kind.NEW_DISK, describeNewDisk(obstacle, replace));
             case NO_DISK ->
                 new VotingState(
                         Kind.EARLIER_LEASE,
                         "it stores no votes, so it waits for one lease after each start (" + obstacle.number()
                                 + " ms left)");
         };
+    }
+
+    private static String describeNewDisk(NonVoting obstacle, String replace) {
+        if (obstacle.alsoNew().isEmpty()) {
+            return "its data directory is new, and it is waiting to hear from "
+                    + (obstacle.nodes().isEmpty() ? "its peers" : LogPhrases.formatNodes(obstacle.nodes()))
+                    + ". This is normal on a first start";
+        }
+        return "its data directory is new, but it has met another data directory of "
+                + LogPhrases.formatNodes(obstacle.alsoNew())
+                + " before, and ignores the present one. If a node with such a directory cannot vote either, follow the"
+                + " advice in its log. Otherwise stop this node, move its data directory away, and run " + replace;
     }
 
     private static String describeWaitAmongTwo(NonVoting obstacle, String force) {

@@ -35,7 +35,7 @@ class CombinedFeaturesIT {
 
     @BeforeEach
     void chooseAddresses() throws IOException {
-        peers = List.of(LoopbackPorts.peers(4).split(","));
+        peers = List.of(LoopbackPorts.peers(5).split(","));
     }
 
     @AfterEach
@@ -129,6 +129,29 @@ class CombinedFeaturesIT {
         start(node(2, 2).safety(Safety.TOKENS));
 
         assertThat(awaitToken()).isGreaterThan(forgotten);
+    }
+
+    @Test
+    void newNodeThatHasMetAVotersEarlierDiskSaysHowItGetsItsVote() throws Exception {
+        start(node(2, 5).data(directory.resolve("erased")));
+        awaitState(start(node(5, 5)), late -> late.whyMute().orElse("").contains("from nodes 1, 3 and 4."));
+        stop(2, 5);
+        for (int id = 1; id <= 3; id++) {
+            start(node(id, 5));
+        }
+        awaitVoters(List.copyOf(running.values()));
+        start(node(4, 5));
+
+        Election late = start(node(5, 5));
+
+        awaitState(late, node -> node.whyMute().orElse("").contains("has met another data directory of node 2"));
+        assertThat(late.whyMute().orElseThrow())
+                .contains("move its data directory away")
+                .doesNotContain("normal");
+        awaitState(running.get(4), node -> node.whyMute().isEmpty());
+        stop(5);
+        start(node(5, 5).data(directory.resolve("new")).replacesLostDisk());
+        awaitVoters(List.copyOf(running.values()));
     }
 
     private void addThirdVoterWithoutTheFirst(Election leader) throws Exception {

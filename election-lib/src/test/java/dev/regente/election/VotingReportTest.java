@@ -28,6 +28,7 @@ class VotingReportTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             UNKNOWN | 'regente node replace' on this | replacesLostDisk() on this
+            NEW | away, and run 'regente node replace' | away, and run the application with replacesLostDisk()
             REPLACES | 'regente node replace' also on node 2 | replacesLostDisk() also on node 2
             REPLACES_WITH_OTHERS_LOST | 'regente node replace --force' on one | replacesLostDiskRiskingRepeatedTokens() on one
             RESTORED_AMONG_TWO | 'regente node replace --force' on its | replacesLostDiskRiskingRepeatedTokens() on its
@@ -40,8 +41,8 @@ class VotingReportTest {
 
     @Test
     void newDiskIsNormalAndWipedDiskHasRemedy() {
-        assertThat(describe(Cause.NEW, List.of(NodeId.of(2), NodeId.of(3)), false)
-                        .description())
+        NonVoting newDisk = new NonVoting(Cause.NEW, List.of(NodeId.of(2), NodeId.of(3)), List.of(), 0, "");
+        assertThat(VotingReport.describe(newDisk, false).description())
                 .isEqualTo(
                         "its data directory is new, and it is waiting to hear from nodes 2 and 3. This is normal on a"
                                 + " first start");

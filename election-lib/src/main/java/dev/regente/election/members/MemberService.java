@@ -250,9 +250,7 @@ public final class MemberService {
      * number.
      */
     private boolean hasDifferentDisk(NodeId id) {
-        long known = kernel.findKnownDiskIdentity(id);
-        long connected = loop.getPeerDirectoryId(id);
-        return known != 0 && connected != 0 && known != connected;
+        return loop.usesOtherDirectory(id, kernel.findKnownDiskIdentity(id));
     }
 
     private Optional<MemberAnswer> refuseIfDiskDiffers(Add add) {

@@ -299,6 +299,17 @@ public final class NodeLoop {
     }
 
     /**
+     * Returns whether the peer is connected, and uses another data directory than the known one. Call it on the event
+     * loop.
+     *
+     * @param knownId the identity of the known directory, or 0 if none is known
+     */
+    public boolean usesOtherDirectory(NodeId peer, long knownId) {
+        long connected = getPeerDirectoryId(peer);
+        return knownId != 0 && connected != 0 && knownId != connected;
+    }
+
+    /**
      * Returns the random number that identifies the peer's process, or 0 if the peer is not connected. Call it on the
      * event loop.
      */

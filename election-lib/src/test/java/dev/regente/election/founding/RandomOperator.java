@@ -314,7 +314,6 @@ final class RandomOperator {
         } else if (hasObstacle(node, NonVoting.Cause.REPLACES_WITH_OTHERS_LOST)) {
             replace(node, true);
         } else if (node.listElections().stream().anyMatch(this::knowsOnlyLostDiskOfAVoter)) {
-            // No log advises this, but the guarantees do.
             cluster.reached.add("advice: forget a lost disk");
             cluster.wipe(node.machine);
         }
