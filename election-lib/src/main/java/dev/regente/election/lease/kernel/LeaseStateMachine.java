@@ -175,8 +175,14 @@ final class LeaseStateMachine implements Nominator.Confirmation {
             endCampaign();
             failures = 0;
         }
-        follower.follow(node.self(), lead.token());
+        follow(node.self(), lead.token());
         sendHeartbeats();
+    }
+
+    /** Follows an active leader, which may be this node. The next nomination begins with the short deadlines. */
+    private void follow(NodeId leader, long term) {
+        follower.follow(leader, term);
+        node.deadlines().reset();
     }
 
     /**
@@ -241,7 +247,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         if (!follower.isFollowing(from, row.term())) {
             endCampaign();
         }
-        follower.follow(from, row.term());
+        follow(from, row.term());
         node.send(from, new HeartbeatAck(boot, row.term(), held.stampNanos(), whyIneligible() == null));
     }
 

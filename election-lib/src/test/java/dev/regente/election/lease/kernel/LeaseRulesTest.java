@@ -13,7 +13,10 @@ import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionMessage.ChangeRow;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.HoldsRow;
+import dev.regente.election.protocol.ElectionMessage.HopAck;
 import dev.regente.election.protocol.ElectionMessage.Introduction;
+import dev.regente.election.protocol.ElectionMessage.LapId;
+import dev.regente.election.protocol.ElectionMessage.Nominate;
 import dev.regente.election.protocol.ElectionMessage.ReleasesRow;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.ElectionNotice.Elected;
@@ -24,16 +27,20 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.ElectionNotice.Revoked;
 import dev.regente.election.protocol.ElectionNotice.Suspected;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RecordedEffects;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.protocol.SafetyLevel;
+import dev.regente.election.ring.RingNominator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The rules of {@code docs/internals/protocol/register.md} on the kernel of node 3. The lease is 500 ms, and the leader's own part of it 489 ms.
@@ -51,9 +58,13 @@ class LeaseRulesTest {
     private long request = 1;
 
     private LeaseKernel started(SafetyLevel level) {
+        return started(level, BullyNominator::new);
+    }
+
+    private LeaseKernel started(SafetyLevel level, Function<Nominator.Confirmation, Nominator> algorithm) {
         Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
-        LeaseKernel started = new LeaseKernel(
-                ElectionSettings.of(N3, alone, level), NodeId.of(REGISTER), BullyNominator::new, Set.of());
+        LeaseKernel started =
+                new LeaseKernel(ElectionSettings.of(N3, alone, level), NodeId.of(REGISTER), algorithm, Set.of());
         started.on(new Event.Started<>(Restored.NOTHING, 3), effects);
         return started;
     }
@@ -112,6 +123,45 @@ class LeaseRulesTest {
         sent();
         effects.published();
         effects.reasons();
+    }
+
+    /** Passes a lap of node 5 to this node, and returns the number of the hop with which it goes on to node 4. */
+    private long forwardLap(long number) {
+        LapId id = new LapId(NodeId.of(5), 1, number);
+        sent();
+        receive(5, new Nominate(id, number, 3, 1_000_000_000, List.of()));
+        return sent().stream()
+                .filter(each -> each.body() instanceof Nominate lap && lap.id().equals(id))
+                .mapToLong(each -> ((Nominate) each.body()).hop())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest(name = "node {0} leads")
+    @ValueSource(ints = {3, 5})
+    void ringReturnsToItsShortDeadlinesOnceThereIsALeader(int leader) {
+        kernel = started(SafetyLevel.LEASED, RingNominator::new);
+        answer(RegisterRow.FIRST);
+        for (int peer : List.of(4, 5)) {
+            kernel.on(new Event.LinkUp<>(NodeId.of(peer)), effects);
+            receive(peer, new Introduction(0, true, 0));
+        }
+        long missed = forwardLap(1);
+        long shortDeadline = effects.timers().get("HOP-" + missed);
+        fire("HOP-" + missed);
+        receive(4, new HopAck(1, missed));
+        long next = forwardLap(2);
+        assertThat(effects.timers()).containsEntry("HOP-" + next, 2 * shortDeadline);
+
+        if (leader == 3) {
+            answer(held(3, 1, 1));
+            assertThat(effects.published()).contains(new Elected(1));
+        } else {
+            receive(5, new HoldsRow(held(5, 1, 1), 0));
+        }
+
+        long later = forwardLap(3);
+        assertThat(effects.timers()).containsEntry("HOP-" + later, shortDeadline);
     }
 
     @Test
