@@ -134,7 +134,8 @@ class CombinedFeaturesIT {
     @Test
     void newNodeThatHasMetAVotersEarlierDiskSaysHowItGetsItsVote() throws Exception {
         start(node(2, 5).data(directory.resolve("erased")));
-        awaitState(start(node(5, 5)), late -> late.whyMute().orElse("").contains("from nodes 1, 3 and 4."));
+        start(node(5, 5));
+        running.values().forEach(node -> awaitNonVotingReason(node, ".*from nodes 1, 3 and 4.*"));
         stop(2, 5);
         for (int id = 1; id <= 3; id++) {
             start(node(id, 5));
@@ -144,14 +145,15 @@ class CombinedFeaturesIT {
 
         Election late = start(node(5, 5));
 
-        awaitState(late, node -> node.whyMute().orElse("").contains("has met another data directory of node 2"));
-        assertThat(late.whyMute().orElseThrow())
-                .contains("move its data directory away")
-                .doesNotContain("normal");
-        awaitState(running.get(4), node -> node.whyMute().isEmpty());
+        awaitNonVotingReason(late, ".*another data directory of node 2 .*move its data directory away.*replace'");
+        awaitNonVotingReason(running.get(4), "");
         stop(5);
         start(node(5, 5).data(directory.resolve("new")).replacesLostDisk());
         awaitVoters(List.copyOf(running.values()));
+    }
+
+    private static void awaitNonVotingReason(Election election, String pattern) {
+        awaitState(election, node -> node.whyMute().orElse("").matches(pattern));
     }
 
     private void addThirdVoterWithoutTheFirst(Election leader) throws Exception {

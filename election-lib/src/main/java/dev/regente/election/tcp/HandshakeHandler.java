@@ -83,9 +83,9 @@ final class HandshakeHandler {
         peer.onConnected(link);
         if (mesh.compareDataDirectory(hello) == Mesh.Disk.UNKNOWN) {
             String warning = "the data directory of " + LogPhrases.formatNode(peer.id)
-                    + " was wiped or replaced, so that node cannot vote."
-                    + " Restore the old directory, or run 'regente node replace' there. If neither happened,"
-                    + " the two nodes belong to different clusters";
+                    + " was wiped or replaced, so this node ignores its votes. If that node reports that it cannot"
+                    + " vote, restore the old directory, or run 'regente node replace' there. If its directory has"
+                    + " not changed, the two nodes belong to different clusters";
             mesh.warnings.warn(
                     peer.id,
                     hello.facts().containsKey("elections") ? ReplacementAdvice.forNamedElections(warning) : warning);
