@@ -38,7 +38,8 @@ Init ==
   /\ st = [n \in Nodes |-> New(0)]
 
 Own(n, r) == r.h = n /\ r.p = st[n].p
-IsOver(r) == \E o \in over : o[1] = r.h /\ o[2] = r.p /\ (r.t <= o[3].t \/ M("EXACT_RELEASE"))
+IsReleased(r) == \E o \in over : o[1] = r.h /\ o[2] = r.p /\ r.t <= o[3].t
+IsOver(r) == IsReleased(r) \/ (M("EXACT_RELEASE") /\ \E o \in over : o[1] = r.h /\ o[2] = r.p)
 IsFree(r) == r.h = None /\ (r.p = 0 \/ M("UNKNOWN_IS_HELD"))      \* with a number and no holder, the holder is unknown
 MayTake(n) == LET r == st[n].know IN IsFree(r) \/ Own(n, r) \/ IsOver(r) \/ st[n].wait = 0 \/ ~Leased \/ M("WHOLE_WAIT")
 
@@ -86,7 +87,7 @@ Learn(n) ==          \* the answer arrives: LeaseStateMachine.handleStoreAnswer
         /\ IF leads /\ r.t # s.hold
            THEN /\ holder' = holder \cup {<<r.t, n, s.p>>}
                 /\ err' = err \cup (IF \A h \in holder : h[1] = r.t => h = <<r.t, n, s.p>> THEN {} ELSE {"S1"})
-                               \cup (IF r.t > s.last THEN {} ELSE {"TOK"})
+                               \cup (IF r.t > s.last /\ ~IsReleased(r) THEN {} ELSE {"TOK"})
            ELSE UNCHANGED <<holder, err>>
   /\ ans' = [ans EXCEPT ![n] = None]
   /\ UNCHANGED <<row, wr, over, past, nres>>
@@ -123,6 +124,7 @@ Release(n) ==        \* from the known row, and from the one that the last write
      /\ wr' = wr \cup {<<r, next>> : r \in from}
      /\ over' = IF s.hold > 0 THEN over \cup {<<n, s.p, next>>} ELSE over
      /\ st' = [st EXCEPT ![n].want = next, ![n].ver = next.v,
+                         ![n].top = IF s.hold > 0 /\ ~M("ABOVE_OWN_RELEASE") THEN Max(@, next.t) ELSE @,
                          ![n].hold = IF M("END_BEFORE_RELEASE") THEN @ ELSE 0, ![n].lease = IF M("END_BEFORE_RELEASE") THEN @ ELSE 0]
      /\ ans' = [ans EXCEPT ![n] = None]
      /\ UNCHANGED <<row, shown, past, holder, nres, err>>
@@ -157,7 +159,7 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 S1 == "S1" \notin err                                        \* one process for each token
-Tok == "TOK" \notin err                                      \* the tokens of a process grow
+Tok == "TOK" \notin err                                      \* the tokens of a process grow, and exceed what it has released
 S2 == Leased => Cardinality({n \in Nodes : st[n].lease > 0}) <= 1      \* one leader at an instant
 (* Reachability probes: they must be violated, otherwise these steps never happen. *)
 NeverYields == \A n \in Nodes, r \in shown : st[n].hold > 0 => ~ENABLED Hear(n, r)

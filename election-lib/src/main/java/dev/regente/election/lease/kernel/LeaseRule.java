@@ -42,5 +42,10 @@ public enum LeaseRule {
      * If the row is new or was reset, an earlier leader may still be acting. So at the safety level {@code leased}, a
      * candidate waits for a whole lease before it takes such a row.
      */
-    UNKNOWN_IS_HELD
+    UNKNOWN_IS_HELD,
+    /**
+     * A node never leads in a term whose release it has announced. That term may be higher than its last token, if it
+     * was trying to raise the token.
+     */
+    ABOVE_OWN_RELEASE
 }

@@ -128,6 +128,9 @@ final class LeaseStateMachine implements Nominator.Confirmation {
             RegisterRow released = access.releaseRow();
             startAnswerTimer();
             if (hasLed) {
+                if (!removed.contains(LeaseRule.ABOVE_OWN_RELEASE)) {
+                    access.observeTerm(released.term());
+                }
                 node.connectedPeers().forEach(peer -> node.send(peer, new ReleasesRow(released, target)));
             }
         }

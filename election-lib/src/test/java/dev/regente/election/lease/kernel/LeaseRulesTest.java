@@ -499,6 +499,21 @@ class LeaseRulesTest {
     }
 
     @Test
+    void releasedTermIsNotUsedAlthoughItsWriteHasFailed() {
+        lead();
+        kernel.on(new Event.LinkUp<>(N1), effects);
+        receive(1, new Introduction(0, true, 12));
+        kernel.on(new Event.Asked<>(new ElectionAsk.HandOff(N1)), effects);
+        assertThat(sent()).endsWith(new Sent(1, new ReleasesRow(free(13, 3), N1)));
+
+        fire("REGISTER-ANSWER");
+        fire("REGISTER-LOOK"); // the successor has not taken the row
+        answer(held(3, 1, 1));
+
+        assertThat(sent()).containsExactly(change(request, held(3, 1, 1), held(3, 14, 4)));
+    }
+
+    @Test
     void rowThatIsNotWantedAnyMoreIsReleased() {
         answer(RegisterRow.FIRST);
         kernel.on(new Event.Asked<>(new ElectionAsk.Eligible(false, "drained")), effects);

@@ -114,10 +114,14 @@ final class ElectionLibrarySystemRun implements SystemRun {
             throw new ScenarioException(
                     "the algorithm \"database\" needs cluster.safety tokens or leased, and at least two nodes, because the last node simulates the database");
         }
+        Set<LeaseRule> removed = ElectionSystem.parseDisabledRules(cluster, LeaseRule.class);
+        if (LibrarySettings.predatesRelease010(cluster)) {
+            removed.add(LeaseRule.ABOVE_OWN_RELEASE);
+        }
         return new LeaseStoreElectionProgram(
                 node -> ElectionSystem.createSettings(scenario, node),
                 cluster.ids().get(cluster.ids().size() - 1),
-                ElectionSystem.parseDisabledRules(cluster, LeaseRule.class),
+                removed,
                 NominationAlgorithm.BULLY);
     }
 
