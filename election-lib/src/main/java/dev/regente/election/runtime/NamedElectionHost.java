@@ -4,7 +4,11 @@ import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.kernel.HolderIdentity;
+import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.protocol.ElectionMessage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +72,17 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     @Override
     void start(long identity) {
         started = true;
-        super.start(identity);
+        super.start(node.store == LeaseStoreLink.NONE ? identity : drawHolderIdentity(identity));
         queuedRequests.forEach(super::requestNow);
         queuedRequests.clear();
+    }
+
+    /**
+     * Returns a new {@link HolderIdentity} with the lease of this process. A reopened election has forgotten its earlier
+     * writes and releases, like a restarted process, so the other candidates must not mistake it for its predecessor.
+     */
+    private static long drawHolderIdentity(long ofProcess) {
+        return LeaseRecord.newIdentity(Duration.ofNanos(HolderIdentity.decodeLeaseNanos(ofProcess)));
     }
 
     /**
