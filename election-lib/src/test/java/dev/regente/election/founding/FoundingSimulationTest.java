@@ -295,7 +295,7 @@ class FoundingSimulationTest {
         MOST_EXCUSED_PERCENT.forEach((exemption, percent) -> assertThat(reached.getOrDefault("exempt " + exemption, 0))
                 .as("runs excused by %s", exemption)
                 .isLessThanOrEqualTo(runs * percent / 100));
-        assertThat(reached).containsEntry("leader of election 1", runs / Kind.values().length);
+        assertThat(reached.get("leader of election 1")).isGreaterThan(runs / Kind.values().length * 9 / 10);
         assertThat(reached)
                 .containsKeys("partition", "pause", "slow writes", "lost disk", "rollback", "second cluster", "force")
                 .containsKeys("split", "entry", "join INVITED", "join UNLESS_REMOVED", "removal", "alarm")
@@ -331,9 +331,20 @@ class FoundingSimulationTest {
         assertThat(operate(Kind.RESTORED, seed)).contains("exempt " + exemption);
     }
 
+    @Test
+    void clustersThatWereFoundedApartMayNeverLeadInTheSecondElection() {
+        assertThat(operate(Kind.NAMED_ELECTIONS, 110046026)).contains("alarm").doesNotContain("leader of election 1");
+    }
+
     private static Set<String> operate(Kind kind, long seed) {
         EditedCluster cluster = new EditedCluster(kind, seed % 2 == 1, seed);
         new RandomOperator(cluster, seed).operate();
+        // Two clusters that were founded apart may stop each other before any node has opened its second election.
+        cluster.check(
+                kind != Kind.NAMED_ELECTIONS
+                        || cluster.reached.contains("leader of election 1")
+                        || cluster.invariants.exemptions.contains(Exemption.FOUNDED_APART),
+                "the second election gets a leader too");
         return cluster.reached;
     }
 
