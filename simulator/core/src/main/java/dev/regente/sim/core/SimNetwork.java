@@ -34,8 +34,8 @@ final class SimNetwork {
     private final List<Held> held = new ArrayList<>();
     Interceptor interceptor;
     FailureDetector detector = FailureDetector.CONNECTIONS;
-    /** Whether the oracle reports a crash only to the nodes that have heard of the process, as up to release 0.9. */
-    boolean hasLegacyOracle;
+    /** See {@link Simulation#withNetworkOfRelease09}. */
+    boolean predatesRelease010;
 
     private Object lastMessage;
     private long lastHash;
@@ -123,9 +123,9 @@ final class SimNetwork {
         }
         QueuedEvent.Message sent = newMessage(link, part, message, number, count);
         sent.corrupt = fate == Occurrence.Fate.CORRUPTED;
-        scheduleDelivery(sent, arrival);
+        simulation.queue.add(sent, arrival);
         if (verdict.action() == Interceptor.Action.DUPLICATE) {
-            scheduleDelivery(newMessage(link, part, message, number, count), arrival + drawLatency(link, network));
+            simulation.queue.add(newMessage(link, part, message, number, count), arrival + drawLatency(link, network));
             return Occurrence.Fate.DOUBLED;
         }
         if (fate == Occurrence.Fate.DOUBLED) {
@@ -133,7 +133,7 @@ final class SimNetwork {
             long extra = late
                     ? link.transitStream(choices).between(0, network.stragglerNanos())
                     : drawLatency(link, network);
-            scheduleDelivery(newMessage(link, part, message, number, count), arrival + extra);
+            simulation.queue.add(newMessage(link, part, message, number, count), arrival + extra);
         }
         return fate;
     }
@@ -170,14 +170,14 @@ final class SimNetwork {
      */
     private QueuedEvent.Message newMessage(
             SimLink link, String part, Object message, long number, Traffic.Count count) {
-        return new QueuedEvent.Message(link, part, message, count, lastHash, number, simulation.currentEvent);
+        QueuedEvent.Message created =
+                new QueuedEvent.Message(link, part, message, count, lastHash, number, simulation.currentEvent);
+        nameSender(created);
+        return created;
     }
 
-    private void scheduleDelivery(QueuedEvent.Message message, long arrival) {
-        if (!message.link.from.runsUnderOwnId()) {
-            message.sender = message.link.from.runsAs;
-        }
-        simulation.queue.add(message, arrival);
+    private static void nameSender(QueuedEvent.Message message) {
+        message.sender = message.link.from.runsUnderOwnId() ? null : message.link.from.runsAs;
     }
 
     /** A message that is held back, and the id under which the interceptor asked to hold it. */
@@ -208,7 +208,10 @@ final class SimNetwork {
         held.clear();
         for (Held each : waiting) {
             if (each.by() == by) {
-                scheduleDelivery(each.message(), simulation.now);
+                if (predatesRelease010) {
+                    nameSender(each.message());
+                }
+                simulation.queue.add(each.message(), simulation.now);
             } else {
                 held.add(each);
             }
@@ -330,7 +333,7 @@ final class SimNetwork {
             if (link == null || !peer.up) {
                 continue;
             }
-            if (link.connectedTo == 0 && detector.oracle() && !hasLegacyOracle) {
+            if (link.connectedTo == 0 && detector.oracle() && !predatesRelease010) {
                 // The peer's HINT_UP is still queued, and will be dropped. The oracle reports the crash all the same.
                 link.connectedTo = ended.incarnation;
             }

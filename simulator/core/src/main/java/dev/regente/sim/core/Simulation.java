@@ -90,9 +90,12 @@ public final class Simulation implements World {
         return this;
     }
 
-    /** Makes an oracle miss a crash that closely follows a start, so that a recording up to release 0.9 replays unchanged. */
-    public Simulation withLegacyOracle() {
-        engine.links.hasLegacyOracle = true;
+    /**
+     * Lets a recording up to release 0.9 replay unchanged. An oracle then misses a crash that closely follows a start, and a
+     * held message arrives under the id with which its sender's machine was started last.
+     */
+    public Simulation withNetworkOfRelease09() {
+        engine.links.predatesRelease010 = true;
         return this;
     }
 

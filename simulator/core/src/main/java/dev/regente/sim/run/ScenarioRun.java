@@ -401,7 +401,7 @@ public final class ScenarioRun {
                 simulation.withoutFingerprint();
             }
             if (LibrarySettings.predatesRelease010(scenario.cluster())) {
-                simulation.withLegacyOracle();
+                simulation.withNetworkOfRelease09();
             }
             systemRun.settle(simulation);
             view.startsWith(scenario.cluster().ids(), scenario.cluster().down());
