@@ -165,6 +165,18 @@ class OrderProperties {
                 .isEqualByComparingTo("70");
     }
 
+    @Example
+    void statusOfAnOrderThatWasLaterRefundedInFullIsNoQuestion() throws IOException {
+        List<Order> orders = List.of(
+                new Order(1, 80, 0, 0, "Held back"), new Order(1, 80, 80, 0, "Held back"),
+                new Order(1, 50, 0, 0, "Paid"), new Order(1, 50, 30, 0, "Paid"));
+
+        Upload upload = Upload.check(file(orders, new Layout("Total", false, false)), List.of("once-per=Order ID"));
+
+        assertThat(upload.file().questions()).isEmpty();
+        assertThat(recorded(upload)).isEqualByComparingTo("20");
+    }
+
     private static void assertKeepsItsWord(
             byte[] file,
             List<String> answers,

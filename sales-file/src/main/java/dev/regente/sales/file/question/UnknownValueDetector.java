@@ -88,6 +88,8 @@ final class UnknownValueDetector {
 
         private int positive;
         private int voided;
+        /** The number of lines that are skipped, which include the later refunds of orders. */
+        private int skipped;
         /** The number of lines that are invalid because of this value. */
         private int refused;
 
@@ -193,6 +195,7 @@ final class UnknownValueDetector {
                 lines.whole += entry.counted() > 0 && entry.counted() == entry.written() ? 1 : 0;
                 lines.unlabelledReturns += isUnlabelledReturn ? 1 : 0;
                 lines.voided += reason != null && reason.reason().equals(EntryClassifier.VOIDED) ? 1 : 0;
+                lines.skipped += reason != null && reason.reason().equals(EntryClassifier.SKIPPED) ? 1 : 0;
                 lines.refused += column.index == cause ? 1 : 0;
                 lines.refusedSum += column.index == cause ? entry.written() : 0;
             }
@@ -376,7 +379,7 @@ final class UnknownValueDetector {
         boolean hasNegativeKind = showsSign && values.stream().anyMatch(lines -> occursOnlyWithNegativeAmounts(lines));
         return lines -> {
             boolean isNegative = showsSign && occursOnlyWithNegativeAmounts(lines);
-            if (lines.voided == lines.all) {
+            if (lines.voided > 0 && lines.voided + lines.skipped == lines.all) {
                 return false;
             }
             return switch (meanings.categorize(lines.text)) {
