@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sales.replica.Position;
+import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.ScenarioRun;
@@ -63,16 +64,24 @@ class RestoredNodesTest {
             return new ScenarioRun(this, calm).run().violations();
         }
 
-        /** A node that has missed the founding must hear where each voter's log ends, which a refused node does not say. */
+        /**
+         * A node that has missed the founding cannot catch up with the log of a refused node. And restored nodes ignore an empty one
+         * until it has copied their backup.
+         */
         boolean hasNoMajorityWithoutLateNodes() {
-            List<NodeId> nodes = simulation.world.nodes();
             List<Integer> refused = listRefusedNodes();
-            long voting = nodes.stream()
+            List<ReplicaKernel> others = simulation.world.nodes().stream()
                     .filter(node -> !refused.contains(node.number()))
-                    .filter(node -> SalesClusterSimulation.findReplica(simulation.world, node)
-                            .canVote())
+                    .map(node -> SalesClusterSimulation.findReplica(simulation.world, node))
+                    .toList();
+            boolean hasBackup = simulation.backups.keySet().stream().anyMatch(node -> !refused.contains(node.number()));
+            long voting = others.stream()
+                    .filter(replica ->
+                            replica.canVote() && !(hasBackup && replica.log().lastIndex() == 0))
                     .count();
-            return !refused.isEmpty() && 2 * voting <= nodes.size();
+            return !refused.isEmpty()
+                    && !others.stream().allMatch(ReplicaKernel::canVote)
+                    && 2 * voting <= backups.length;
         }
 
         List<Integer> listRefusedNodes() {
@@ -116,7 +125,7 @@ class RestoredNodesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"- - 1.200, 342779452", "1.200 1.5 1.5, 148309336"})
+    @CsvSource({"- - 1.200, 342779452", "1.200 1.5 1.5, 148309336", "1.200 1.5 - 1.5 1.5, 345538273"})
     void nodeThatMissedTheFoundingWaitsBesideARefusedOne(String row, long seed) {
         RestoredNodes nodes = new RestoredNodes(row);
 
