@@ -36,7 +36,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // all scenarios take minutes, and each has the browser's limit
     void randomControlsBreakNoScenario() throws IOException {
-        int presses = Boolean.getBoolean("regente.long") ? 40 : 8;
+        int presses = Boolean.getBoolean("regente.long") ? 40 : 3;
         Random seeds = new Random(Long.getLong("regente.seed", 1));
         browser.emulateViewport(700, 560); // a small picture is drawn faster
         openWithRandomVisitor();

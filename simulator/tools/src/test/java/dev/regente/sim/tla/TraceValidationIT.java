@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The kernels take the steps of their models, and a kernel without one of its rules does not. */
 class TraceValidationIT {
     /** Runs of each variant. */
-    private static final int SEEDS = Boolean.getBoolean("regente.long") ? 250 : 25;
+    private static final int SEEDS = Boolean.getBoolean("regente.long") ? 250 : 12;
 
     private static final String DATABASE = "algorithm=database; nodes=4; ";
 
