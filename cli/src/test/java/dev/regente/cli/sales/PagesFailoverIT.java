@@ -112,7 +112,10 @@ class PagesFailoverIT extends PagesFixture {
         browser.awaitText("[data-node='3'] .state", "não responde");
         browser.awaitText("[data-node='2'] .state", "coordena");
         browser.awaitText("[data-node='1'] .state", "segue o nó 2");
-        browser.awaitText("#latest", "Nó 3 perdido → nó 2 eleito", " ms", "As conexões com o nó 3 caíram");
+        browser.awaitText("#latest", "Nó 3 perdido → nó 2 eleito", " ms");
+        // On a busy machine, a killed process can fall silent before its connections are closed.
+        browser.await(
+                "/As conexões com o nó 3 caíram|O nó 3 ficou em silêncio/.test(document.querySelector('#latest').textContent)");
         assertThat(browser.countElements("#latest .failed"))
                 .as("a loss, in red")
                 .isEqualTo(1);
