@@ -36,10 +36,12 @@ class EventsIT {
     Path dir;
 
     private HttpFixture server;
+    private String ana;
 
     @BeforeEach
     void start() {
         server = new HttpFixture(dir);
+        ana = server.logIn(ANA);
     }
 
     @AfterEach
@@ -97,8 +99,7 @@ class EventsIT {
     }
 
     private void record(String id) {
-        assertThat(server.post("/api/sales", server.logIn(ANA), sale(id, "martins-1", "1"))
-                        .status())
+        assertThat(server.post("/api/sales", ana, sale(id, "martins-1", "1")).status())
                 .isEqualTo(201);
     }
 
@@ -247,13 +248,12 @@ class EventsIT {
     @Test
     void eachStepOfVoidingOrRestoringAnImportIsAnnounced() throws Exception {
         String manager = server.logIn(LUCAS);
-        String seller = server.logIn(ANA);
         for (int from = 0; from <= ImportVoidingRules.STEP; from += 500) {
             List<String> sales = IntStream.range(from, from + 500)
                     .mapToObj(i -> sale("s" + i, "martins-1", "1"))
                     .toList();
             String batch = "{\"id\": \"b" + from + "\", \"import\": \"i\", \"file\": \"f\", \"sales\": " + sales + "}";
-            assertThat(server.post("/api/batches", seller, batch).status()).isEqualTo(201);
+            assertThat(server.post("/api/batches", ana, batch).status()).isEqualTo(201);
         }
         String reason = "{\"reason\": \"wrong\"}";
         String before;
