@@ -126,7 +126,7 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
                 + (obstacle.nodes().isEmpty() ? "any other node" : LogPhrases.formatNodes(obstacle.nodes()))
                 + ". Start every node that is or was a member and still has its data. If this node still waits then,"
                 + " stop it and run " + force + " on its data directory, which loses the writes that only an absent"
-                + " or removed node has";
+                + " node has";
     }
 
     private static VotingState describeReplacementWithoutVoters(String role) {

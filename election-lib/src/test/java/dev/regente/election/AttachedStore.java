@@ -12,14 +12,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A kernel beside the election that writes on request, and whose write can hang on the node's disk thread. */
 final class AttachedStore implements Kernel<byte[]>, MessageCodec<byte[]> {
-    private enum Request implements Ask {
+    enum Request implements Ask {
         WRITE,
+        MEMBERS_CHANGED,
         RETURNED
     }
 
     private volatile CompletableFuture<Boolean> writeEnds = CompletableFuture.completedFuture(false);
     private final AtomicInteger finishedWrites = new AtomicInteger();
     private final AtomicInteger returns = new AtomicInteger();
+    private final AtomicInteger memberChanges = new AtomicInteger();
     private final AtomicInteger lostLinks = new AtomicInteger();
 
     final Attachment<byte[]> attachment = Attachment.of("store", this, this)
@@ -54,6 +56,10 @@ final class AttachedStore implements Kernel<byte[]>, MessageCodec<byte[]> {
         return returns.get();
     }
 
+    int memberChanges() {
+        return memberChanges.get();
+    }
+
     int lostLinks() {
         return lostLinks.get();
     }
@@ -64,6 +70,8 @@ final class AttachedStore implements Kernel<byte[]>, MessageCodec<byte[]> {
             finishedWrites.incrementAndGet();
         } else if (event instanceof Event.Asked<byte[]> asked && asked.ask() == Request.WRITE) {
             host.persist("journal", Value.rec("entry"));
+        } else if (event instanceof Event.Asked<byte[]> asked && asked.ask() == Request.MEMBERS_CHANGED) {
+            memberChanges.incrementAndGet();
         } else if (event instanceof Event.Asked) {
             returns.incrementAndGet();
         } else if (event instanceof Event.LinkDown) {

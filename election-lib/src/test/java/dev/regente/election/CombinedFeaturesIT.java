@@ -6,6 +6,9 @@ import static dev.regente.election.AwaitElection.awaitVoters;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.MemberChanges;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.members.AutomaticMemberChanges;
 import dev.regente.election.runtime.CapturedLog;
 import dev.regente.election.tcp.LoopbackPorts;
@@ -16,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -91,6 +95,35 @@ class CombinedFeaturesIT {
 
         first.handOff(2).get();
         await(() -> countVoters(second) == 3);
+    }
+
+    /** The sales log consents to a removal only while the remaining voters have all that it has committed. */
+    @Test
+    void noEventComesBetweenTheConsentOfAnAttachedKernelAndTheChange() throws Exception {
+        AttachedStore store = new AttachedStore();
+        List<Integer> changesAtNextEvent = new CopyOnWriteArrayList<>();
+        store.attachment.followsMembers(new MemberChanges() {
+            @Override
+            public List<Ask> changed(Roster members, boolean isFirstDisk) {
+                return List.of(AttachedStore.Request.MEMBERS_CHANGED);
+            }
+
+            @Override
+            public String whyNotYet(Roster next) {
+                store.attachment.request(() -> {
+                    changesAtNextEvent.add(store.memberChanges());
+                    return AttachedStore.Request.WRITE;
+                });
+                return "";
+            }
+        });
+        Election first = start(node(1, 1).lease(LONGER_THAN_THE_TEST).attach(store.attachment));
+        awaitState(first, Election::isLeader);
+
+        first.members().add(2, address(2) + "/observer", step -> {});
+
+        // The first change stores the list of the settings.
+        assertThat(changesAtNextEvent).containsExactly(1, 2);
     }
 
     @Test

@@ -22,7 +22,8 @@ public interface MemberChanges {
 
     /**
      * Returns a message for an operator that says why the member list cannot be changed to {@code next} yet, or an
-     * empty string if it can. Called on the leader.
+     * empty string if it can. Called on the leader. If the change then begins, the kernel gets the requests of
+     * {@link #changed} before any further message, so the answer cannot be out of date.
      */
     default String whyNotYet(Roster next) {
         return "";

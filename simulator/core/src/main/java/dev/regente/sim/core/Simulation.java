@@ -326,6 +326,15 @@ public final class Simulation implements World {
         }
     }
 
+    /**
+     * Lets the node's kernel named {@code part} handle a request within this call, and likewise the requests that this causes
+     * for the node's other kernels. No other event comes between them, as on the event loop of a real node. Call it from an
+     * action of {@link #at}. Does nothing if the node is down.
+     */
+    public void handleRequestAtomically(NodeId id, String part, Ask ask) {
+        engine.handleRequestAtomically(engine.nodes.getOrThrow(id), new Program.Routed(part, ask));
+    }
+
     /** Tells a node without a delay that its link to {@code peer} is down, whether or not that is so. Does nothing if the node is down. */
     public void reportLinkDownNow(NodeId id, NodeId peer) {
         SimNode node = engine.nodes.getOrThrow(id);

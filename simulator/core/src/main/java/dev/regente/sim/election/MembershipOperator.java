@@ -35,6 +35,7 @@ public final class MembershipOperator {
     private Set<NodeId> wanted = Set.of();
     private boolean isChanging;
     private boolean forcesNewDisks;
+    private boolean changesAtomically;
     /** The nodes that were the only voter, or were requested to be, before a later membership change. */
     private final Set<NodeId> onlyVoters = new TreeSet<>();
 
@@ -58,6 +59,14 @@ public final class MembershipOperator {
      */
     public void forceNewDisks() {
         forcesNewDisks = true;
+    }
+
+    /**
+     * Makes each change follow the application's consent without another event between them, as on a real node. Otherwise
+     * the application may have moved on when it learns of the change.
+     */
+    public void changeAtomically() {
+        changesAtomically = true;
     }
 
     /**
@@ -151,7 +160,12 @@ public final class MembershipOperator {
             List<Member> named = members.stream()
                     .map(each -> forcesNewDisks ? nameNewDisk(each, simulation, kernel) : each)
                     .toList();
-            simulation.ask(leader, ElectionProgram.PART, new ElectionAsk.ChangeMembers(named));
+            ElectionAsk change = new ElectionAsk.ChangeMembers(named);
+            if (changesAtomically) {
+                simulation.handleRequestAtomically(leader, ElectionProgram.PART, change);
+            } else {
+                simulation.ask(leader, ElectionProgram.PART, change);
+            }
         }
     }
 

@@ -90,6 +90,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
         if (startsAsServer) {
             processes.start();
             operator.forceNewDisks();
+            operator.changeAtomically();
         }
     }
 

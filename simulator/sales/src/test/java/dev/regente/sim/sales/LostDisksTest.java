@@ -66,6 +66,12 @@ class LostDisksTest {
         }
     }
 
+    /** The leaving node's acknowledgement of a sale arrives a tenth of a millisecond after the log has consented to the removal. */
+    @Test
+    void noSaleIsCommittedBetweenTheConsentAndTheRemoval() {
+        GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(68_295_969));
+    }
+
     @Test
     void generatorReachesEachNumberOfVotersAndEachWait() {
         Set<String> missing = new TreeSet<>(List.of("1", "2", "3", "5"));
