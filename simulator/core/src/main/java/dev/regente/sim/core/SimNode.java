@@ -17,6 +17,8 @@ import java.util.function.LongConsumer;
 final class SimNode {
     private static final long MIN_ASK_NANOS = 1_000;
     private static final long MAX_ASK_NANOS = 200_000;
+    /** Added to the sequence number of a request, so that it comes before all other events that have the same time. */
+    private static final long FIRST_OF_INSTANT = -(1L << 48);
 
     private final SimulationEngine simulation;
     final NodeId id;
@@ -238,18 +240,36 @@ final class SimNode {
     }
 
     void deliverRequest(Program.Routed routed, long delayNanos) {
+        SimKernelHost<?> part = getReceiver(routed);
+        part.lastAskNanos = Math.max(part.lastAskNanos, simulation.now + delayNanos);
+        simulation.queue.add(createRequestStep(part, routed.ask(), false), part.lastAskNanos);
+    }
+
+    /** See {@link Simulation#askAtomically}. */
+    void deliverRequestAtomically(Program.Routed routed) {
+        QueuedEvent step = createRequestStep(getReceiver(routed), routed.ask(), true);
+        step.served = true;
+        simulation.queue.add(step, simulation.now, FIRST_OF_INSTANT + simulation.queue.allocateSequenceNumber());
+    }
+
+    private SimKernelHost<?> getReceiver(Program.Routed routed) {
         SimKernelHost<?> part = findKernelHost(routed.part());
         if (part == null) {
             throw new IllegalArgumentException("no part " + routed.part() + " on " + id + " for " + routed.ask());
         }
-        part.lastAskNanos = Math.max(part.lastAskNanos, simulation.now + delayNanos);
-        Ask ask = routed.ask();
+        return part;
+    }
+
+    private QueuedEvent createRequestStep(SimKernelHost<?> part, Ask ask, boolean isAtomic) {
         Event<?> event = new Event.Asked<>(ask);
-        LongConsumer deliver = cause ->
+        return new QueuedEvent.Step(QueuedEvent.Kind.ASK, this, ask, simulation.currentEvent, cause -> {
+            simulation.isInAtomicRequest = isAtomic;
+            try {
                 simulation.dispatchToKernel(part, this, Occurrence.Kind.ASKED, event, StableHash.of(ask), cause);
-        simulation.queue.add(
-                new QueuedEvent.Step(QueuedEvent.Kind.ASK, this, ask, simulation.currentEvent, deliver),
-                part.lastAskNanos);
+            } finally {
+                simulation.isInAtomicRequest = false;
+            }
+        });
     }
 
     void addUnsyncedWrite(SimKernelHost<?> part, String name, long ticket, Value record) {

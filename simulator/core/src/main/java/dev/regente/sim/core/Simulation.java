@@ -327,12 +327,15 @@ public final class Simulation implements World {
     }
 
     /**
-     * Lets the node's kernel named {@code part} handle a request within this call, and likewise the requests that this causes
-     * for the node's other kernels. No other event comes between them, as on the event loop of a real node. Call it from an
-     * action of {@link #at}. Does nothing if the node is down.
+     * Makes a request to the node's kernel named {@code part} the next event, followed by the requests that it causes for the
+     * node's other kernels. No other event comes between them, as on the event loop of a real node. Does nothing if the node
+     * is down. A paused node gets the request when it resumes, after the events that it has missed.
      */
-    public void handleRequestAtomically(NodeId id, String part, Ask ask) {
-        engine.handleRequestAtomically(engine.nodes.getOrThrow(id), new Program.Routed(part, ask));
+    public void askAtomically(NodeId id, String part, Ask ask) {
+        SimNode node = engine.nodes.getOrThrow(id);
+        if (node.up) {
+            node.deliverRequestAtomically(new Program.Routed(part, ask));
+        }
     }
 
     /** Tells a node without a delay that its link to {@code peer} is down, whether or not that is so. Does nothing if the node is down. */

@@ -5,7 +5,6 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,12 +69,12 @@ final class SimulationEngine {
     long events;
     /** The number of the event being handled; -1 between events. */
     long currentEvent = -1;
+    /** Whether the event being handled is a request of {@link Simulation#askAtomically}, or was caused by one. */
+    boolean isInAtomicRequest;
 
     private String recentName;
     private long recentNameHash;
     private long actionsWithoutEvent;
-    /** The requests that {@link #handleRequestAtomically} has yet to deliver; null outside that method. */
-    private ArrayDeque<Program.Routed> atomicRequests;
 
     /**
      * Creates the nodes, and schedules the start of those that are not down.
@@ -254,22 +253,6 @@ final class SimulationEngine {
         finishEvent();
     }
 
-    /** See {@link Simulation#handleRequestAtomically}. */
-    void handleRequestAtomically(SimNode node, Program.Routed first) {
-        atomicRequests = new ArrayDeque<>(List.of(first));
-        for (long cause = -1; node.up && !atomicRequests.isEmpty(); cause = events - 1) {
-            Program.Routed next = atomicRequests.poll();
-            dispatchToKernel(
-                    node.findKernelHost(next.part()),
-                    node,
-                    Occurrence.Kind.ASKED,
-                    new Event.Asked<>(next.ask()),
-                    StableHash.of(next.ask()),
-                    cause);
-        }
-        atomicRequests = null;
-    }
-
     /** Records an event that no kernel handles. */
     void recordEvent(Occurrence.Kind kind, SimNode node, String detail) {
         beginEvent(kind, node, null, 0, -1);
@@ -304,7 +287,7 @@ final class SimulationEngine {
                 Notice notice = occurrence.notices.get(i);
                 fingerprint.mixHashOf(Fingerprint.EFFECTS, notice);
                 program.route(node.id, part.name, notice, part.localNow())
-                        .forEach(atomicRequests == null ? node::deliverRequest : atomicRequests::add);
+                        .forEach(isInAtomicRequest ? node::deliverRequestAtomically : node::deliverRequest);
             }
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             occurrence.failure = e;

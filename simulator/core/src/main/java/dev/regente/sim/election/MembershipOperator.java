@@ -162,7 +162,7 @@ public final class MembershipOperator {
                     .toList();
             ElectionAsk change = new ElectionAsk.ChangeMembers(named);
             if (changesAtomically) {
-                simulation.handleRequestAtomically(leader, ElectionProgram.PART, change);
+                simulation.askAtomically(leader, ElectionProgram.PART, change);
             } else {
                 simulation.ask(leader, ElectionProgram.PART, change);
             }

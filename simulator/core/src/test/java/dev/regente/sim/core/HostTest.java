@@ -195,4 +195,42 @@ class HostTest {
         crashing.run(1_900_000);
         assertThat(heard).isEmpty();
     }
+
+    @Test
+    void atomicRequestAndWhatItCausesOvertakeAllOtherEventsOfASlowNode() {
+        List<Long> heard = new ArrayList<>();
+        Program program = new Program() {
+            @Override
+            public List<Part<?>> parts(NodeId node) {
+                Kernel<String> speaker = new Does((event, host) -> {
+                    if (event instanceof Event.Asked) {
+                        host.publish(new Count(1));
+                        host.publish(new Count(2));
+                    }
+                });
+                Kernel<String> listener = new Does((event, host) -> {
+                    if (event instanceof Event.Asked<String> asked) {
+                        heard.add(((Count) asked.ask()).value());
+                    }
+                });
+                return List.of(new Part<>("speaker", speaker), new Part<>("listener", listener));
+            }
+
+            @Override
+            public List<Routed> route(NodeId node, String part, Notice notice) {
+                return List.of(new Routed("listener", (Count) notice));
+            }
+        };
+        Simulation simulation = new Simulation(Conditions.calm(1), program, Choices.seeded(3));
+        simulation.run(1_000_000);
+        simulation.slowNode(ONE, 1_000_000);
+        simulation.deliverRequestNow(ONE, "listener", new Count(3));
+        simulation.askAtomically(ONE, "speaker", new Count(0));
+
+        long before = simulation.events();
+        simulation.step(10_000_000);
+        assertThat(simulation.events()).as("a step is one event").isEqualTo(before + 1);
+        simulation.run(10_000_000);
+        assertThat(heard).containsExactly(1L, 2L, 3L);
+    }
 }
