@@ -164,7 +164,7 @@ public final class NodeCommand implements Callable<Integer> {
         if (action != null) {
             if (force) {
                 System.err.println("warning: with --force, two leaders may get the same fencing token, and acknowledged"
-                        + " sales can be lost if only an absent node has them");
+                        + " sales can be lost if no voter that answers has them");
             }
             int status =
                     new DiskReplacement(election, hasExistingVotes::get, System.out, System.err).awaitReplacement();

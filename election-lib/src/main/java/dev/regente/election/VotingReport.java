@@ -125,8 +125,8 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
                 + " acknowledged together with a third one, so it is waiting for a newer list from "
                 + (obstacle.nodes().isEmpty() ? "any other node" : LogPhrases.formatNodes(obstacle.nodes()))
                 + ". Start every node that is or was a member and still has its data. If this node still waits then,"
-                + " stop it and run " + force + " on its data directory, which loses the writes that only an absent"
-                + " node has";
+                + " stop it and run " + force + " on its data directory, which loses the writes that the other voter"
+                + " lacks";
     }
 
     private static VotingState describeReplacementWithoutVoters(String role) {
