@@ -519,6 +519,26 @@ class ArchitectureTest {
                         || qualifiedName(access).equals("java.util.concurrent.TimeUnit.sleep"));
     }
 
+    /**
+     * These methods of the JDK act on whatever has the process id now. On a process that ended long ago, they wait for a
+     * stranger or list its children. The named classes first check that the process is alive, or have only just started it.
+     */
+    @Test
+    void fewClassesAwaitOrSearchAProcessByItsId() {
+        String allowed =
+                ".*\\.(ChildProcess|ExecCredentialPlugin|FailoverTrials|Machine|ProcessCluster|ProgramProcesses"
+                        + "|Programs|SecondJvmComparison|Stalls|Tlc)";
+        for (JavaClasses classes : List.of(main, tests)) {
+            noClasses()
+                    .that(DescribedPredicate.describe(
+                            "are not known to check", type -> !outermost(type).matches(allowed)))
+                    .should()
+                    .accessTargetWhere(DescribedPredicate.describe("uses a process id", access -> qualifiedName(access)
+                            .matches("java\\.lang\\.Process(Handle)?\\.(onExit|children|descendants)")))
+                    .check(classes);
+        }
+    }
+
     /** If a class uses both test engines, their reports overwrite each other. */
     @Test
     void jqwikPropertiesAndJupiterTestsAreInSeparateClasses() {

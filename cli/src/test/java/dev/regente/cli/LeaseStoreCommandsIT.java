@@ -7,6 +7,7 @@ import dev.regente.election.Lead;
 import dev.regente.election.kubernetes.KubernetesLeases;
 import dev.regente.support.KubeApiServer;
 import dev.regente.support.MariaDb;
+import dev.regente.support.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class LeaseStoreCommandsIT {
 
     @AfterEach
     void stop() {
-        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        processes.forEach(Programs::kill);
     }
 
     /** The example of {@link KubernetesLeases} and its page. It needs a process, because it reads the environment. */

@@ -397,7 +397,9 @@ final class Stalls {
             } else {
                 process.toHandle().destroy();
             }
-            process.toHandle().onExit().join();
+            if (process.isAlive()) {
+                process.onExit().join();
+            }
             if (flood != null) {
                 flood.destroyForcibly();
             }

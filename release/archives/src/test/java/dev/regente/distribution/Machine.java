@@ -110,7 +110,9 @@ final class Machine {
 
     /** Stops all processes at once, as a loss of power does. */
     void powerOff() {
-        holder.children().forEach(ProcessHandle::destroyForcibly);
-        holder.onExit().join();
+        if (holder.isAlive()) {
+            holder.children().forEach(ProcessHandle::destroyForcibly);
+            holder.onExit().join();
+        }
     }
 }

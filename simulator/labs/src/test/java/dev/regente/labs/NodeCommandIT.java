@@ -44,11 +44,8 @@ class NodeCommandIT {
     }
 
     @AfterEach
-    void killAll() throws InterruptedException {
-        for (Process node : nodes.values()) {
-            node.descendants().forEach(ProcessHandle::destroyForcibly);
-            node.destroyForcibly().waitFor();
-        }
+    void killAll() {
+        nodes.values().forEach(Programs::kill);
     }
 
     @ParameterizedTest

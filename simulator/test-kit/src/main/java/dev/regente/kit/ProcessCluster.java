@@ -243,7 +243,10 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Waits until the node has ended and its output has been read. */
     public void awaitEnd(int id) {
-        requireNode(id).process().onExit().join();
+        // The JDK waits for whatever has the process id, and the id of an ended node may have been given out again.
+        if (runs(id)) {
+            requireNode(id).process().onExit().join();
+        }
         try {
             // The wait is limited, because a child of the node may keep the output stream open.
             requireNode(id).reader().join(READ_MILLIS);
@@ -293,6 +296,9 @@ public final class ProcessCluster implements AutoCloseable {
     private void sendSignal(String signal, int id) throws IOException {
         // Java has no portable way to send a signal.
         String pid = Long.toString(process(id).pid());
+        if (!runs(id)) {
+            throw new IOException("cannot run kill " + signal + ", because node " + id + " is not running");
+        }
         int status =
                 new ProcessBuilder("kill", signal, pid).start().onExit().join().exitValue();
         if (status != 0) {
@@ -327,7 +333,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Kills the nodes and their descendants, because a script may run the server as its child. */
     private void killAll() {
-        nodes.keySet().forEach(id -> {
+        nodes.keySet().stream().filter(this::runs).forEach(id -> {
             List<ProcessHandle> started = process(id).descendants().toList();
             process(id).destroyForcibly();
             started.forEach(ProcessHandle::destroyForcibly);

@@ -2,14 +2,20 @@ package dev.regente.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a cluster of real processes that run a small program. */
@@ -40,6 +46,40 @@ class ProcessClusterIT {
 
     private void awaitLine(String line) throws InterruptedException {
         assertThat(output.poll(5, TimeUnit.MINUTES)).isEqualTo(line);
+    }
+
+    /**
+     * Linux takes the ids of threads and of processes from one range, which has only 32,768 numbers on many machines. This
+     * test uses them up, which could confuse tests that run beside it.
+     */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @EnabledIfSystemProperty(named = "regente.long", matches = "true")
+    void clusterClosesAfterTheIdOfAKilledNodeWasGivenOutAgain() throws Exception {
+        long ids = Long.parseLong(
+                Files.readAllLines(Path.of("/proc/sys/kernel/pid_max")).get(0));
+        assumeTrue(ids <= 65_536, "it would take too long to use up the process ids of this machine");
+        ProcessCluster cluster = cluster(1);
+        cluster.start(1);
+        cluster.kill(1);
+        Path reused = Path.of("/proc", Long.toString(cluster.process(1).pid()));
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        try {
+            for (int i = 0; i < 3 * ids && !Files.exists(reused); i++) {
+                Thread thread = new Thread(() -> {
+                    if (Files.exists(reused)) {
+                        end.join();
+                    }
+                });
+                thread.start();
+                thread.join(100);
+            }
+
+            assertThatThrownBy(() -> cluster.resume(1)).hasMessageContaining("node 1 is not running");
+            CompletableFuture.runAsync(cluster::close).get(1, TimeUnit.MINUTES);
+        } finally {
+            end.complete(null);
+        }
     }
 
     @Test

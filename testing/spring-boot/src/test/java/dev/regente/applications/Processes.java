@@ -2,6 +2,7 @@ package dev.regente.applications;
 
 import static dev.regente.support.Await.await;
 
+import dev.regente.support.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -88,10 +89,7 @@ final class Processes implements AutoCloseable {
     @Override
     public synchronized void close() {
         while (!started.isEmpty()) {
-            Process process = started.pop();
-            List<ProcessHandle> children = process.descendants().toList();
-            process.destroyForcibly().onExit().join();
-            children.forEach(ProcessHandle::destroyForcibly);
+            Programs.kill(started.pop());
         }
         FileSystemUtils.deleteRecursively(directory.toFile());
     }

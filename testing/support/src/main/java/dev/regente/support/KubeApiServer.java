@@ -123,7 +123,7 @@ public final class KubeApiServer implements AutoCloseable {
 
     /** Kills the API server, and leaves etcd running. */
     public void kill() {
-        server.destroyForcibly().onExit().join();
+        Programs.kill(server);
     }
 
     /**
@@ -222,7 +222,7 @@ public final class KubeApiServer implements AutoCloseable {
     /** Kills the server and its etcd, and waits until they have exited. */
     @Override
     public void close() {
-        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        processes.forEach(Programs::kill);
         releasePorts();
         Runtime.getRuntime().removeShutdownHook(stopAtExit);
     }

@@ -98,7 +98,7 @@ public final class MariaDb implements AutoCloseable {
     /** Kills the server and waits until it has exited. */
     @Override
     public void close() {
-        server.destroyForcibly().onExit().join();
+        Programs.kill(server);
         Runtime.getRuntime().removeShutdownHook(stopAtExit);
     }
 }

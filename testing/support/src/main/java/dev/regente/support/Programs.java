@@ -3,6 +3,7 @@ package dev.regente.support;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Finds the installed programs that a test needs. If one is missing, the test is skipped and says what to install. With
+ * Finds the installed programs that a test needs, and kills their processes. If one is missing, the test is skipped and says what to install. With
  * {@code -Dregente.programs.required=true}, as in continuous integration, the test fails instead.
  */
 public final class Programs {
@@ -44,6 +45,16 @@ public final class Programs {
                 .map(File::toPath)
                 .filter(Files::isExecutable)
                 .findFirst();
+    }
+
+    /** Kills a process and its descendants, and waits until the process has exited. Does nothing if it has already. */
+    public static void kill(Process process) {
+        // The JDK finds descendants and awaits the exit by the process id, which another process may have by now.
+        if (process.isAlive()) {
+            List<ProcessHandle> descendants = process.descendants().toList();
+            process.destroyForcibly().onExit().join();
+            descendants.forEach(ProcessHandle::destroyForcibly);
+        }
     }
 
     /** Skips or fails the calling test because a prerequisite is missing. The message should say what to install. */

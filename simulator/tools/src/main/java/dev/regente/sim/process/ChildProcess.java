@@ -74,6 +74,9 @@ final class ChildProcess implements AutoCloseable {
      */
     @Override
     public void close() {
+        if (!process.isAlive()) {
+            return; // its id may belong to another process by now
+        }
         ProcessHandle[] descendants = process.descendants().toArray(ProcessHandle[]::new);
         // Use the handle, because Process.destroyForcibly() would wait for a thread that is blocked writing to the
         // process.

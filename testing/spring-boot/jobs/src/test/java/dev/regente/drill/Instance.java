@@ -2,6 +2,7 @@ package dev.regente.drill;
 
 import static dev.regente.support.Await.await;
 
+import dev.regente.support.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,6 +80,6 @@ final class Instance implements AutoCloseable {
     /** Sends SIGKILL, and waits for the exit. */
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        Programs.kill(process);
     }
 }
