@@ -372,6 +372,21 @@ class LauncherTest {
         assertThat(owner).hasContent(String.valueOf(ProcessHandle.current().pid()));
     }
 
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void longWaitForABuildNamesTheLock() throws Exception {
+        Path sleep = Files.writeString(
+                dir.resolve("sleep"), "#!/bin/sh\necho >>slept\n[ $(wc -l <slept) -lt 31 ] || kill $PPID\n");
+        Files.setPosixFilePermissions(sleep, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.createDirectories(home.resolve(".regente/lock"));
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME", fakeJdk("21") + "", "REGENTE_NO_BUILD", "", "PATH", dir + ":" + System.getenv("PATH"));
+
+        assertThat(run(home, environment, "./regente", "key").out())
+                .containsOnlyOnce("If none is running, delete ")
+                .contains("/.regente/lock");
+    }
+
     /** The archive of classes that makes later starts faster takes half a minute on a slow machine. */
     @Test
     @DisabledOnOs(OS.WINDOWS)
