@@ -329,7 +329,7 @@ public final class Simulation implements World {
     /**
      * Makes a request to the node's kernel named {@code part} the next event, followed by the requests that it causes for the
      * node's other kernels. No other event comes between them, as on the event loop of a real node. Does nothing if the node
-     * is down. A paused node gets the request when it resumes, after the events that it has missed.
+     * is down. A paused node gets the request when it resumes.
      */
     public void askAtomically(NodeId id, String part, Ask ask) {
         SimNode node = engine.nodes.getOrThrow(id);

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param other the node at the other end of the link, or a duration in nanoseconds, or 0 if the action needs neither
  */
 public record Move(long atEvents, Action action, long what, long other) {
-    private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([a-z]+) ([0-9]{1,18})(?: ([0-9]{1,18}))?");
+    private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([a-z]+) (-?[0-9]{1,18})(?: ([0-9]{1,18}))?");
 
     /** The kinds of moves. */
     public enum Action {

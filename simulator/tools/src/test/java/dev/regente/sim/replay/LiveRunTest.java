@@ -272,6 +272,7 @@ class LiveRunTest {
         Move move = new Move(12, Move.Action.PAUSE, 3, 1_000);
         assertThat(Move.parse(move.toString())).isEqualTo(move);
         assertThat(Move.parse("12 lose 345")).isEqualTo(new Move(12, Move.Action.LOSE, 345, 0));
+        assertThat(Move.parse("12 happen -345").what()).as("an atomic request").isEqualTo(-345);
         assertThatThrownBy(() -> Move.parse("12 burn 3")).hasMessageContaining("is not a valid manual step");
         assertThatThrownBy(() -> Move.parse("-1 lose 3")).hasMessageContaining("is not a valid manual step");
     }
