@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -315,6 +316,9 @@ final class Stalls {
         private final Process process;
         private volatile Process flood;
 
+        /** Each program is looked up once, because another process may get its id after it has ended. */
+        private final Map<List<String>, Optional<ProcessHandle>> programs = new ConcurrentHashMap<>();
+
         Program(int id, String peers, Path directory, List<Worker> cluster) throws IOException {
             this.directory = directory;
             this.started = directory.resolve("started" + id);
@@ -359,7 +363,8 @@ final class Stalls {
             try {
                 String[] words = Files.readString(started).strip().split(" ", -1);
                 // a zombie has no command
-                boolean runs = ProcessHandle.of(Long.parseLong(words[0]))
+                boolean runs = programs.computeIfAbsent(
+                                List.of(words), any -> ProcessHandle.of(Long.parseLong(words[0])))
                         .flatMap(program -> program.info().command())
                         .isPresent();
                 return runs ? Long.parseLong(words[1]) : 0;

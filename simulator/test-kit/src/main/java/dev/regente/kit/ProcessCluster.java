@@ -290,7 +290,11 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Returns whether {@link #pause} is supported on this operating system. It is not supported on Windows. */
     public static boolean canPause() {
-        return !System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("windows");
+        return !isWindows();
+    }
+
+    private static boolean isWindows() {
+        return System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("windows");
     }
 
     private void sendSignal(String signal, int id) throws IOException {
@@ -333,7 +337,8 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Kills the nodes and their descendants, because a script may run the server as its child. */
     private void killAll() {
-        nodes.keySet().stream().filter(this::runs).forEach(id -> {
+        // Only Windows keeps the id of an ended process, and knows its orphans. Elsewhere a stranger may have that id.
+        nodes.keySet().stream().filter(id -> runs(id) || isWindows()).forEach(id -> {
             List<ProcessHandle> started = process(id).descendants().toList();
             process(id).destroyForcibly();
             started.forEach(ProcessHandle::destroyForcibly);

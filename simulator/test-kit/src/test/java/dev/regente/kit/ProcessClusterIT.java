@@ -74,6 +74,7 @@ class ProcessClusterIT {
                 thread.start();
                 thread.join(100);
             }
+            assumeTrue(Files.exists(reused), "another process had the id, and has ended");
 
             assertThatThrownBy(() -> cluster.resume(1)).hasMessageContaining("node 1 is not running");
             CompletableFuture.runAsync(cluster::close).get(1, TimeUnit.MINUTES);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Finds the installed programs that a test needs, and kills their processes. If one is missing, the test is skipped and says what to install. With
+ * Finds the installed programs that a test needs, and kills their processes. If a program is missing, the test is skipped and says what to install. With
  * {@code -Dregente.programs.required=true}, as in continuous integration, the test fails instead.
  */
 public final class Programs {

@@ -2,6 +2,7 @@ package dev.regente.sim.process;
 
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
@@ -74,8 +75,9 @@ final class ChildProcess implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (!process.isAlive()) {
-            return; // its id may belong to another process by now
+        // Only Windows keeps the id of an ended process, and knows its orphans. Elsewhere a stranger may have that id.
+        if (!process.isAlive() && File.separatorChar == '/') {
+            return;
         }
         ProcessHandle[] descendants = process.descendants().toArray(ProcessHandle[]::new);
         // Use the handle, because Process.destroyForcibly() would wait for a thread that is blocked writing to the
