@@ -112,7 +112,7 @@ final class Machine {
     void powerOff() {
         if (holder.isAlive()) {
             holder.children().forEach(ProcessHandle::destroyForcibly);
-            holder.onExit().join();
+            holder.onExit().orTimeout(Site.LIMIT.toSeconds(), TimeUnit.SECONDS).join();
         }
     }
 }
