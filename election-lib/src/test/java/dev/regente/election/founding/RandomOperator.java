@@ -285,6 +285,10 @@ final class RandomOperator {
             cluster.reached.add("advice: another full stop");
             restartAll(list);
         }
+        if (cluster.kind == Kind.NAMED_ELECTIONS && !cluster.areReadyVoters(list)) {
+            // A node may have only just opened its second election, in which it must wait for a lease before it votes.
+            cluster.run(3 * SECOND);
+        }
         cluster.check(cluster.areReadyVoters(list), "correcting the settings heals");
         cluster.check(cluster.leaders().size() == 1, "one node leads in the end");
         cluster.check(
