@@ -31,7 +31,7 @@ public final class FoundingKernel implements Kernel<NodeReport> {
     private static final String ASK_AWAITED = "ASK-AWAITED";
     private static final String ASK = "ASK";
     private static final long ASK_AWAITED_NANOS = 100_000_000L;
-    private static final long ASK_NANOS = 1_000_000_000L;
+    static final long ASK_NANOS = 1_000_000_000L;
 
     private final FoundingSettings settings;
     private final OwnState own = new OwnState();

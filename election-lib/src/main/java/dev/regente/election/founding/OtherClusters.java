@@ -178,7 +178,7 @@ final class OtherClusters {
     }
 
     private boolean leadsItself(NodeReport peer) {
-        return peer.node().equals(peer.leader()) && peers.hasReportedWithoutConnection(peer.node());
+        return peer.node().equals(peer.leader()) && peers.hasReportedAgainWithoutConnection(peer.node());
     }
 
     /** R15 stops a sole voter only over a connection, which the changed members open only if they list it. */

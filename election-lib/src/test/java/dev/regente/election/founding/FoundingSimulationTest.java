@@ -318,6 +318,7 @@ class FoundingSimulationTest {
         "a majority that was left behind needs a forced replacement, FIXED_ATTACHMENT, 66383948",
         "voters that never joined first need the previous peers, FIXED_ATTACHMENT, 72",
         "an old report of a replaced leader raises no alarm, FIXED_ATTACHMENT, 342779427",
+        "the first report of a replaced leader that wakes up raises no alarm, FIXED_ATTACHMENT, 77796793",
         "a new node that knows only a voter's lost disk must rejoin empty, NAMED_ELECTIONS, 342780986",
         "a voter that the forced node has never met raises the alarm, PLAIN, 624501220"
     })
