@@ -26,7 +26,7 @@ class SteadyLatencyTest {
     @ParameterizedTest
     @EnumSource(NominationAlgorithm.class)
     void leaderIsElectedAndReplaced(NominationAlgorithm algorithm) {
-        // random nomination meets a bound only with high probability: it misses this one in about 1 of 500 such runs
+        // random nomination meets a bound only with high probability: it misses this one in about 1 of 300 such runs
         int[] seeds = algorithm == NominationAlgorithm.RANDOM
                 ? IntStream.rangeClosed(1, 50).toArray()
                 : Seeds.of(50, 400);
