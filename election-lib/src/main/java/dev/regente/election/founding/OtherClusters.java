@@ -13,6 +13,12 @@ import java.util.TreeSet;
 
 /** Recognises the nodes of other clusters of the same name, and decides whether they hold or stop this node (F5, F6). */
 final class OtherClusters {
+    /**
+     * The alarm waits for a report that arrives this much later than the first one. A node that wakes from a long pause may
+     * report once before it notices that it no longer leads.
+     */
+    private static final long SECOND_REPORT_NANOS = FoundingKernel.ASK_NANOS / 2;
+
     private final FoundingSettings settings;
     private final OwnState own;
     private final PeerReports peers;
@@ -22,6 +28,9 @@ final class OtherClusters {
     private final TreeSet<NodeId> holders = new TreeSet<>();
     /** The nodes that held the previous process; emptied when they have had the time to report again. */
     private final TreeSet<NodeId> earlierHolders = new TreeSet<>();
+
+    /** For each peer that seems to belong to another cluster, the arrival of the first report that showed this. */
+    private final TreeMap<NodeId, Long> foreignSince = new TreeMap<>();
 
     OtherClusters(FoundingSettings settings, OwnState own, PeerReports peers, EditBacking edit) {
         this.settings = settings;
@@ -45,6 +54,18 @@ final class OtherClusters {
     }
 
     void update() {
+        updateHolds();
+        for (NodeReport peer : peers.findAll(any -> true)) {
+            if (isForeign(peer)) {
+                foreignSince.putIfAbsent(peer.node(), peers.getArrivalNanos(peer.node()));
+            } else {
+                foreignSince.remove(peer.node());
+            }
+        }
+        foreignSince.keySet().removeIf(peers::isConnected);
+    }
+
+    private void updateHolds() {
         if (!own.stored.isFormerMember() || own.stored.isStopped()) {
             return;
         }
@@ -131,9 +152,14 @@ final class OtherClusters {
     /** Returns the reachable nodes of other clusters, each with its voters. */
     Map<NodeId, Voters> listForeign() {
         Map<NodeId, Voters> foreign = new TreeMap<>();
-        peers.findAll(peer -> isForeign(peer) || holders.contains(peer.node()))
+        peers.findAll(peer -> isRepeatedlyForeign(peer.node()) || holders.contains(peer.node()))
                 .forEach(peer -> foreign.put(peer.node(), peer.voters()));
         return foreign;
+    }
+
+    private boolean isRepeatedlyForeign(NodeId peer) {
+        Long since = foreignSince.get(peer);
+        return since != null && peers.getArrivalNanos(peer) - since >= SECOND_REPORT_NANOS;
     }
 
     /** Returns whether the peer belongs to another cluster, in a way that the rules R14 and R15 do not cover. */
@@ -178,7 +204,7 @@ final class OtherClusters {
     }
 
     private boolean leadsItself(NodeReport peer) {
-        return peer.node().equals(peer.leader()) && peers.hasReportedAgainWithoutConnection(peer.node());
+        return peer.node().equals(peer.leader()) && peers.hasReportedWithoutConnection(peer.node());
     }
 
     /** R15 stops a sole voter only over a connection, which the changed members open only if they list it. */
@@ -209,5 +235,6 @@ final class OtherClusters {
     void saveOrRestoreFields(StateFields state) {
         state.nodes("holders", holders);
         state.nodes("earlierHolders", earlierHolders);
+        state.byNode("foreign", "since", "nanos", foreignSince);
     }
 }

@@ -14,9 +14,6 @@ import java.util.function.Predicate;
 
 /** What a node knows of its peers: their recent reports, its connections, and how far it has looked for them. */
 final class PeerReports {
-    /** Half of the time between two reports of an unconnected peer. */
-    private static final long SECOND_REPORT_NANOS = FoundingKernel.ASK_NANOS / 2;
-
     private record Received(NodeReport report, long nanos) {}
 
     private final FoundingSettings settings;
@@ -26,8 +23,8 @@ final class PeerReports {
     private final TreeMap<NodeId, Received> answers = new TreeMap<>();
 
     private final TreeSet<NodeId> connected = new TreeSet<>();
-    /** The peers that have reported without a connection, and have not connected since, with the time of the first such report. */
-    private final TreeMap<NodeId, Long> apart = new TreeMap<>();
+    /** The peers whose latest report arrived without a connection, and that have not connected since. */
+    private final TreeSet<NodeId> apart = new TreeSet<>();
     /** The peers whose disks this node's election has recorded. */
     private final TreeSet<NodeId> met = new TreeSet<>();
     /** The peers that this node has yet to try for the first time. */
@@ -66,7 +63,7 @@ final class PeerReports {
     void add(NodeReport report, long nowNanos) {
         reports.put(report.node(), new Received(report, nowNanos));
         if (!isConnected(report.node())) {
-            apart.putIfAbsent(report.node(), nowNanos);
+            apart.add(report.node());
         }
         absent.remove(report.node());
         // Only a connection shows whether a node that tells nothing accepts this one, and that may take a moment.
@@ -131,14 +128,7 @@ final class PeerReports {
 
     /** A report from before a connection closed may be several changes of members behind. */
     boolean hasReportedWithoutConnection(NodeId peer) {
-        return apart.containsKey(peer);
-    }
-
-    /** A peer that wakes from a long pause may send its first report before it has noticed that its leadership is over. */
-    boolean hasReportedAgainWithoutConnection(NodeId peer) {
-        return apart.containsKey(peer)
-                && reports.containsKey(peer)
-                && reports.get(peer).nanos() - apart.get(peer) >= SECOND_REPORT_NANOS;
+        return apart.contains(peer);
     }
 
     boolean isLatestAnAnswer(NodeId peer) {
@@ -195,6 +185,11 @@ final class PeerReports {
         return Optional.ofNullable(reports.get(peer)).map(Received::report);
     }
 
+    /** Returns when the latest report of a peer arrived. There must be one. */
+    long getArrivalNanos(NodeId peer) {
+        return reports.get(peer).nanos();
+    }
+
     /** Returns a report that matches, and prefers one of a node that knows a leader. */
     Optional<NodeReport> find(Predicate<NodeReport> matches) {
         List<NodeReport> all = findAll(matches);
@@ -230,7 +225,7 @@ final class PeerReports {
         saveOrRestore(state, "answers", answers);
         isLookOver = state.flag("lookOver", isLookOver);
         state.nodes("connected", connected);
-        state.byNode("apart", "since", "nanos", apart);
+        state.nodes("apart", apart);
         state.nodes("met", met);
         state.nodes("absent", absent);
         state.nodes("untried", untried);

@@ -113,6 +113,23 @@ class FoundingSimulationTest {
         assertReady(cluster, List.of(1, 2, 3, 5));
     }
 
+    /** Whether the report of the woken leader overtakes the end of its lease depends on the moment of the pause. */
+    @Test
+    @Tag("slow")
+    void leaderThatWakesAfterItsRemovalRaisesNoAlarm() {
+        for (int moment = 0; moment < 50; moment++) {
+            EditedCluster cluster = found(Kind.FIXED_ATTACHMENT, THREE, 2L * moment);
+            List<Integer> next = List.of(1, 2, 4);
+            cluster.start(1, next, false);
+            cluster.run((1000 + 20L * moment) * MILLI);
+            cluster.running.get(3).pause(8 * SECOND);
+            List.of(2, 4).forEach(machine -> cluster.start(machine, next, false));
+            cluster.run(8 * SECOND);
+            assertReady(cluster, next);
+            assertThat(cluster.reached).doesNotContain("alarm");
+        }
+    }
+
     @Test
     void nodeWhoseKnownVotersHaveAllLeftFindsTheCluster() {
         EditedCluster cluster = found(Kind.PLAIN, THREE, 0);
