@@ -130,8 +130,10 @@ final class EditedCluster {
     }
 
     void stop(int machine) {
-        EditedNode node = running.remove(machine);
+        EditedNode node = running.get(machine);
         if (node != null) {
+            invariants.beforeStop(node);
+            running.remove(machine);
             note("stop " + machine);
             List.copyOf(node.links.values()).forEach(node::disconnect);
             invariants.onStopped();

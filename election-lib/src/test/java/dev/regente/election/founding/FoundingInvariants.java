@@ -102,6 +102,15 @@ final class FoundingInvariants {
         }
     }
 
+    /** A stored vote must be judged by the settings with which it was given, not by those of the next start. */
+    void beforeStop(EditedNode node) {
+        if (node.isUnderTest()
+                && !members.containsKey(node.disk)
+                && node.disk.readVotes(node.id).elections().stream().anyMatch(each -> each.promisedTerm() > 0)) {
+            noteMember(node);
+        }
+    }
+
     /** A full stop leaves nothing of a cluster without disks, so the next one is no second cluster. */
     void onStopped() {
         if (cluster.kind == Kind.DISKLESS && cluster.nodes().isEmpty()) {

@@ -343,6 +343,11 @@ class FoundingSimulationTest {
         assertThat(operate(kind, seed)).contains("all ready");
     }
 
+    @Test
+    void founderThatStopsRightAfterItsFirstVoteIsJudgedByItsPeersOfThatTime() {
+        assertThat(operate(Kind.NAMED_ELECTIONS, 651559268)).contains("exempt " + Exemption.FOUNDED_APART);
+    }
+
     @ParameterizedTest
     @CsvSource({"66384594, RESTORED_CLUSTER_UNNOTICED", "66384596, RESTORED_NODE_NOT_DROPPED"})
     void restoredClusterMeetsAStatedException(long seed, Exemption exemption) {
