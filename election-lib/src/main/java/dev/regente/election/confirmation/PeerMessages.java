@@ -22,6 +22,7 @@ import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
 import dev.regente.election.protocol.ElectionMessage.VoterAnswer;
 import dev.regente.election.protocol.ElectionNotice.Reason;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 
@@ -124,6 +125,7 @@ final class PeerMessages {
             admission.updatePeerDiskIdentity(from, message.identity(), accepted);
         }
         boolean isNewBoot = message.boot() > peers.newestBootNumber(from);
+        boolean isOtherDisk = !Long.valueOf(message.identity()).equals(peers.findIdentity(from));
         if (!peers.acceptSender(from, message)) {
             if (body instanceof Greeting && peers.isOfEarlierBoot(from, message)) {
                 disks.sendRestoredDiskNotice(from, message.boot());
@@ -133,6 +135,9 @@ final class PeerMessages {
                 admission.answerGreeting(from);
             }
             return;
+        }
+        if (isOtherDisk && !node.settings().has(LegacyBehaviour.BLAMES_NEW_DISK)) {
+            roles.discardVotes(from);
         }
         // A message proves the connection, even if it arrives before the event LinkUp.
         node.connectedPeers().add(from);

@@ -3,6 +3,7 @@ package dev.regente.election.confirmation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.TreeMap;
@@ -34,7 +35,7 @@ final class Peers {
 
     /**
      * The peers that have forgotten a vote. Their votes and acknowledgements do not count until they request
-     * readmission.
+     * readmission, or get another disk.
      */
     private final TreeSet<NodeId> forgetful = new TreeSet<>();
     /** The boot number with which each peer last requested readmission, after its disk was restored from a copy. */
@@ -100,6 +101,9 @@ final class Peers {
     void replaceDisk(NodeId id, long identity) {
         boots.remove(id);
         lastHeardNanos.remove(id);
+        if (!node.settings().has(LegacyBehaviour.BLAMES_NEW_DISK)) {
+            forgetful.remove(id);
+        }
         identityWriteTickets.put(id, voter.storeIdentity(id, identity));
     }
 

@@ -7,6 +7,7 @@ import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.History;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.ArrayList;
@@ -172,6 +173,9 @@ final class Reconfiguration {
             Long known = peers.findIdentity(added.id());
             if (known == null || known != added.identity()) {
                 peers.replaceDisk(added.id(), added.identity());
+                if (!node.settings().has(LegacyBehaviour.BLAMES_NEW_DISK)) {
+                    leader.discardAcks(added.id());
+                }
             }
         } else if (added.identity() == node.identity()
                 && !voter.termRecord().disk().admitted()) {

@@ -23,7 +23,9 @@ public enum LegacyBehaviour {
     /** A classic ring forwards every copy of a message, as up to release 0.6. */
     FORWARDS_EVERY_COPY,
     /** Bully keeps its short deadlines although the answers of a higher node are late, as up to release 0.9. */
-    IGNORES_LATE_OK;
+    IGNORES_LATE_OK,
+    /** A peer's new disk may be blamed for a vote of its old one, and is then never counted, as up to release 0.9. */
+    BLAMES_NEW_DISK;
 
     /** How release 0.5 nominated, apart from having no {@link Stagger}. */
     public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Collections.unmodifiableSet(EnumSet.of(
@@ -33,14 +35,15 @@ public enum LegacyBehaviour {
             WAITS_FOR_SLOW_LAP,
             ACCEPTS_OUTDATED_NOMINATION));
 
-    /** Returns how a recording nominates, given whether its nodes stagger, and whether it is of a release up to 0.9. */
-    public static Set<LegacyBehaviour> ofNomination(boolean staggers, boolean predatesRelease010) {
+    /** Returns the behaviour of a recording, given whether its nodes stagger, and whether it is of a release up to 0.9. */
+    public static Set<LegacyBehaviour> ofRecording(boolean staggers, boolean predatesRelease010) {
         Set<LegacyBehaviour> all = EnumSet.noneOf(LegacyBehaviour.class);
         if (!staggers) {
             all.addAll(NOMINATION_OF_0_5);
         }
         if (predatesRelease010) {
             all.add(IGNORES_LATE_OK);
+            all.add(BLAMES_NEW_DISK);
         }
         return all;
     }

@@ -25,6 +25,7 @@ import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.ElectionMessage.Release;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
+import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
@@ -36,6 +37,7 @@ import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -315,6 +317,39 @@ class CampaignTest {
         node.receive(1, 1, 2, new Greeting(null, 0, 0, 3, false, false));
         assertThat(node.reasons).contains("returned-disk");
         assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).contains(1);
+    }
+
+    @Test
+    void diskThatReplacesAForgetfulOneCounts() {
+        node.settings = ElectionSettings.of(N3, Roster.of(5), SafetyLevel.LEASED);
+        node.start(admitted());
+        long term = node.campaign(1, 2);
+        node.receive(1, new VoteGranted(1, term));
+        node.receive(1, 1, 2, new Greeting(null, 0, 0, 3, false, false));
+        node.effects.pass(500);
+        node.receive(1, 11, 1, new ReplaceRequest());
+
+        node.receive(1, 11, 1, new VoteGranted(1, term));
+
+        assertThat(receivers(node.receive(2, new VoteGranted(1, term)), Heartbeat.class))
+                .isNotEmpty();
+    }
+
+    /** A former leader accepts the new disk of node 1 because it is no voter any more, or because a list names that disk. */
+    @ParameterizedTest
+    @CsvSource({"1 2, 1", "1 2 3, 11"})
+    void newDiskIsNotBlamedForTheVoteOfTheOldOne(String votersMeanwhile, long listedDisk) {
+        node.lead();
+        node.effects.pass(500);
+        node.fire(Leader.LEAD_END);
+        List<Configuration.Member> members = new ArrayList<>(voters(votersMeanwhile));
+        members.set(0, new Configuration.Member(N1, Roster.Role.VOTER, 0, "host1", listedDisk));
+        node.receive(2, new NewMembers(new Configuration(2, 1, members), 3));
+
+        node.receive(1, 11, 2, new Greeting(null, 0, 0, 3, true, false));
+
+        assertThat(node.kernel.termRecord().listPeerDisks(N1::equals)).containsExactly(11L);
+        assertThat(node.reasons).doesNotContain("returned-disk");
     }
 
     @Test

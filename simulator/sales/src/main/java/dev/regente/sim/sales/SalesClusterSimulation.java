@@ -110,7 +110,7 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
                 .withTransferConsent(true)
                 .withStagger(scenario.cluster().staggers())
-                .withLegacy(LegacyBehaviour.ofNomination(
+                .withLegacy(LegacyBehaviour.ofRecording(
                         scenario.cluster().staggers(), LibrarySettings.predatesRelease010(scenario.cluster())));
         Application application = createApplication().savingNoticesIf(!world.hasFingerprint());
         if (applied.isEmpty() && backups.containsKey(node)) {

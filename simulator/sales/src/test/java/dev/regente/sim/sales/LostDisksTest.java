@@ -72,6 +72,12 @@ class LostDisksTest {
         GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(68_295_969));
     }
 
+    /** A removed leader meets a voter's new disk, is added again, and later needs the vote of that voter. */
+    @Test
+    void formerLeaderCountsTheVoteOfADiskThatItMetWhileItWasRemoved() {
+        GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(77_796_530));
+    }
+
     @Test
     void generatorReachesEachNumberOfVotersAndEachWait() {
         Set<String> missing = new TreeSet<>(List.of("1", "2", "3", "5"));
