@@ -152,14 +152,17 @@ final class OtherClusters {
     /** Returns the reachable nodes of other clusters, each with its voters. */
     Map<NodeId, Voters> listForeign() {
         Map<NodeId, Voters> foreign = new TreeMap<>();
-        peers.findAll(peer -> isRepeatedlyForeign(peer.node()) || holders.contains(peer.node()))
+        peers.findAll(peer -> raisesAlarm(peer.node()) || holders.contains(peer.node()))
                 .forEach(peer -> foreign.put(peer.node(), peer.voters()));
         return foreign;
     }
 
-    private boolean isRepeatedlyForeign(NodeId peer) {
+    private boolean raisesAlarm(NodeId peer) {
         Long since = foreignSince.get(peer);
-        return since != null && peers.getArrivalNanos(peer) - since >= SECOND_REPORT_NANOS;
+        // Dropped voters stop at a forced node's first answer, so their first report is the only sign that they have
+        // led.
+        return since != null
+                && (own.stored.lineage().isForced() || peers.getArrivalNanos(peer) - since >= SECOND_REPORT_NANOS);
     }
 
     /** Returns whether the peer belongs to another cluster, in a way that the rules R14 and R15 do not cover. */

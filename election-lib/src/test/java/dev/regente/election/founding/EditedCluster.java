@@ -81,6 +81,8 @@ final class EditedCluster {
     final Map<Integer, Disk> disks = new TreeMap<>();
     /** The machines that have lost a disk. */
     final Set<Integer> wiped = new TreeSet<>();
+    /** The machines that have raised the alarm of another cluster. */
+    final Set<Integer> alarmed = new TreeSet<>();
     /** What has happened at least once, for a test to count. */
     final Set<String> reached = new TreeSet<>();
 

@@ -169,6 +169,7 @@ final class FoundingInvariants {
                 "a dropped voter stays stopped");
         if (!node.decision.foreign().isEmpty()) {
             cluster.reached.add("alarm");
+            cluster.alarmed.add(node.machine);
             check(
                     !forced.isUnknown() || cluster.disks.containsKey(11),
                     "a cluster that has never split raises no alarm");

@@ -155,6 +155,7 @@ class FoundingSimulationTest {
         assertThat(cluster.invariants.exemptions).containsExactly(Exemption.DROPPED_VOTERS_LED);
         roll(cluster, ONE, ONE);
         assertReady(cluster, ONE);
+        assertThat(cluster.alarmed).contains(1);
         cluster.stop(1);
         roll(cluster, List.of(2, 3), THREE);
         assertHold(cluster, 2, Hold.DROPPED);
