@@ -110,8 +110,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
         @Override
         public void onDiskReplaced(NodeId peer) {
-            roles.discardVotes(peer);
-            roles.nominator.onDiskReplaced(peer);
+            roles.onDiskReplaced(peer);
         }
 
         @Override

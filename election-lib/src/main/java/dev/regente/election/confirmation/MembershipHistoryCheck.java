@@ -10,6 +10,7 @@ import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
 import dev.regente.election.protocol.ElectionNotice.Reason;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.MembershipFork;
 import dev.regente.election.protocol.Rule;
@@ -224,7 +225,13 @@ final class MembershipHistoryCheck {
             return isProven && !mayPredateRestore(from, message) ? Verdict.PROVES_STALE : Verdict.MAY_BE_AHEAD;
         }
         boolean hasLaterTerm = own.term() > id.term() || roles.leader.leadTerm() >= id.term();
-        if (ahead > 1 && (hasLaterTerm || (isUnknownThere && roles.follower.isFollowing()))) {
+        // A node without a vote misses changes all the time. The sender's history shows that its list was a real one.
+        boolean merelyLags = !node.hasVote()
+                && mine != null
+                && theirs != null
+                && ahead <= theirs.history().steps().size()
+                && !node.settings().has(LegacyBehaviour.STOPS_LAGGING_OBSERVER);
+        if (ahead > 1 && (hasLaterTerm || (isUnknownThere && roles.follower.isFollowing() && !merelyLags))) {
             return theirs == null ? Verdict.MAY_BE_AHEAD : Verdict.AHEAD;
         }
         boolean wentBack =

@@ -136,8 +136,8 @@ final class PeerMessages {
             }
             return;
         }
-        if (isOtherDisk && !node.settings().has(LegacyBehaviour.BLAMES_NEW_DISK)) {
-            roles.discardVotes(from);
+        if (isOtherDisk && !node.settings().has(LegacyBehaviour.KEEPS_OUTDATED_VOTES)) {
+            roles.onDiskReplaced(from);
         }
         // A message proves the connection, even if it arrives before the event LinkUp.
         node.connectedPeers().add(from);

@@ -101,7 +101,7 @@ final class Peers {
     void replaceDisk(NodeId id, long identity) {
         boots.remove(id);
         lastHeardNanos.remove(id);
-        if (!node.settings().has(LegacyBehaviour.BLAMES_NEW_DISK)) {
+        if (!node.settings().has(LegacyBehaviour.KEEPS_OUTDATED_VOTES)) {
             forgetful.remove(id);
         }
         identityWriteTickets.put(id, voter.storeIdentity(id, identity));
@@ -121,6 +121,11 @@ final class Peers {
      */
     void markVoteForgotten(NodeId id) {
         forgetful.add(id);
+    }
+
+    /** Counts all peers again. Called when this node loses its vote, because no peer asks it for readmission then. */
+    void clearForgottenVotes() {
+        forgetful.clear();
     }
 
     /** Records that a peer with a restored disk requests readmission. Returns false if the request is a repetition. */

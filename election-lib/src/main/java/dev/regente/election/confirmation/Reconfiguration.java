@@ -30,6 +30,7 @@ final class Reconfiguration {
     private final Peers peers;
     private final Leader leader;
     private final Consumer<NodeId> greet;
+    private final Consumer<NodeId> onDiskReplaced;
 
     /** The ticket of the pending write of the current configuration; 0 once it is durable. */
     private long ticket;
@@ -41,12 +42,19 @@ final class Reconfiguration {
      *
      * @param greet asks a new member to repeat its greeting, which was ignored while it was not a member
      */
-    Reconfiguration(LocalNode node, Voter voter, Peers peers, Leader leader, Consumer<NodeId> greet) {
+    Reconfiguration(
+            LocalNode node,
+            Voter voter,
+            Peers peers,
+            Leader leader,
+            Consumer<NodeId> greet,
+            Consumer<NodeId> onDiskReplaced) {
         this.node = node;
         this.voter = voter;
         this.peers = peers;
         this.leader = leader;
         this.greet = greet;
+        this.onDiskReplaced = onDiskReplaced;
     }
 
     /** Returns the present configuration; null if the members are still those in the settings. */
@@ -141,14 +149,24 @@ final class Reconfiguration {
         known.stream().filter(each -> peers.findIdentity(each) == null).forEach(peers::forget);
         storedBy.clear();
         node.setMembers(next.toRoster(node.self()));
+        if (!node.hasVote() && !node.settings().has(LegacyBehaviour.KEEPS_OUTDATED_VOTES)) {
+            before.ids().forEach(leader::discardAcks);
+            peers.clearForgottenVotes();
+        }
+        // A list that undoes an unfinished change may name disks whose replacement this voter has accepted since.
+        boolean namesOlderDisks = now != null
+                && next.version() < now.version()
+                && before.votes(node.self())
+                && !node.settings().has(LegacyBehaviour.RETURNS_TO_LOST_DISK);
         for (Configuration.Member each : next.members()) {
             boolean isNewVoter = each.votes() && !(before.contains(each.id()) && before.votes(each.id()));
             // The member may have left and come back with another disk, while this node missed both changes.
             long earlierDisk = now == null
                     ? 0
                     : now.member(each.id()).map(Configuration.Member::identity).orElse(0L);
-            boolean isOtherDisk = peers.findIdentity(each.id()) != null && each.identity() != earlierDisk;
-            if (each.identity() != 0 && (isNewVoter || isOtherDisk)) {
+            boolean isKnown = peers.findIdentity(each.id()) != null;
+            boolean isOtherDisk = isKnown && each.identity() != earlierDisk;
+            if (each.identity() != 0 && (isNewVoter || isOtherDisk) && !(isKnown && namesOlderDisks)) {
                 admitDiskOf(each);
             }
             if (isNewVoter && node.enforces(Rule.LEASE_GRANTED_BEFORE_CHANGE)) {
@@ -173,8 +191,8 @@ final class Reconfiguration {
             Long known = peers.findIdentity(added.id());
             if (known == null || known != added.identity()) {
                 peers.replaceDisk(added.id(), added.identity());
-                if (!node.settings().has(LegacyBehaviour.BLAMES_NEW_DISK)) {
-                    leader.discardAcks(added.id());
+                if (!node.settings().has(LegacyBehaviour.KEEPS_OUTDATED_VOTES)) {
+                    onDiskReplaced.accept(added.id());
                 }
             }
         } else if (added.identity() == node.identity()

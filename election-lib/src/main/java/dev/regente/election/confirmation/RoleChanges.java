@@ -65,7 +65,8 @@ final class RoleChanges implements Nominator.Confirmation {
         this.follower = follower;
         this.candidate = new Candidate(node, voter);
         this.leader = new Leader(node, voter, peers);
-        this.members = new Reconfiguration(node, voter, peers, leader, eligibility::requestGreeting);
+        this.members =
+                new Reconfiguration(node, voter, peers, leader, eligibility::requestGreeting, this::onDiskReplaced);
         this.preVotes = new PreVotes(node, voter, follower, leader, eligibility);
         this.takeover = new PreferredLeaderTakeover(node, follower);
         this.damping = new FlapDamping(node);
@@ -378,6 +379,11 @@ final class RoleChanges implements Nominator.Confirmation {
     void discardVotes(NodeId peer) {
         candidate.discardVote(peer);
         leader.discardAcks(peer);
+    }
+
+    void onDiskReplaced(NodeId peer) {
+        discardVotes(peer);
+        nominator.onDiskReplaced(peer);
     }
 
     // ------------------------------------------------------------------ leading

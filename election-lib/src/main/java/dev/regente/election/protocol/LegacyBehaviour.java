@@ -24,8 +24,15 @@ public enum LegacyBehaviour {
     FORWARDS_EVERY_COPY,
     /** Bully keeps its short deadlines although the answers of a higher node are late, as up to release 0.9. */
     IGNORES_LATE_OK,
-    /** A peer's new disk may be blamed for a vote of its old one, and is then never counted, as up to release 0.9. */
-    BLAMES_NEW_DISK;
+    /**
+     * A node keeps the votes and laps of a peer's earlier disk, and those that it got before it lost its own vote, as up to
+     * release 0.9. It may then never count that peer again.
+     */
+    KEEPS_OUTDATED_VOTES,
+    /** A list of members that undoes an unfinished change brings back the disks that it names, as up to release 0.9. */
+    RETURNS_TO_LOST_DISK,
+    /** A node without a vote and with a replaced disk takes itself for stale if it has missed two changes, as up to release 0.9. */
+    STOPS_LAGGING_OBSERVER;
 
     /** How release 0.5 nominated, apart from having no {@link Stagger}. */
     public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Collections.unmodifiableSet(EnumSet.of(
@@ -42,8 +49,7 @@ public enum LegacyBehaviour {
             all.addAll(NOMINATION_OF_0_5);
         }
         if (predatesRelease010) {
-            all.add(IGNORES_LATE_OK);
-            all.add(BLAMES_NEW_DISK);
+            all.addAll(EnumSet.of(IGNORES_LATE_OK, KEEPS_OUTDATED_VOTES, RETURNS_TO_LOST_DISK, STOPS_LAGGING_OBSERVER));
         }
         return all;
     }

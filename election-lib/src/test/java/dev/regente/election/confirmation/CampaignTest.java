@@ -352,6 +352,35 @@ class CampaignTest {
         assertThat(node.reasons).doesNotContain("returned-disk");
     }
 
+    /** A restored peer asks only the voters for readmission, so a removed node would never count it again. */
+    @Test
+    void removedLeaderBlamesNoPeerForAForgottenVote() {
+        node.lead();
+        node.effects.pass(500);
+        node.fire(Leader.LEAD_END);
+        node.receive(2, new NewMembers(new Configuration(2, 1, voters("1 2")), 3));
+
+        node.receive(1, 1, 2, new Greeting(null, 0, 0, 3, false, false));
+
+        assertThat(node.reasons).doesNotContain("returned-disk");
+    }
+
+    @Test
+    void listThatUndoesAChangeBringsNoLostDiskBack() {
+        Configuration complete = new Configuration(1, 0, voters("1 2 3"));
+        node.receive(2, new NewMembers(complete, 3));
+        node.effects.pass(500);
+        node.receive(1, 11, 1, new ReplaceRequest());
+        List<Configuration.Member> unfinished = new ArrayList<>(voters("1 3"));
+        unfinished.set(0, new Configuration.Member(N1, Roster.Role.VOTER, 0, "host1", 11));
+        node.receive(2, new NewMembers(complete.createNextVersion(1, unfinished, List.of()), 3));
+
+        node.receive(2, new NewMembers(complete.withTerm(2), 3));
+
+        assertThat(node.kernel.configuration().id()).isEqualTo(new Configuration.Id(2, 0));
+        assertThat(node.kernel.termRecord().listPeerDisks(N1::equals)).containsExactly(11L);
+    }
+
     @Test
     void restartedPeerThatRemembersItsVoteStillCounts() {
         node.lead();

@@ -14,7 +14,9 @@ import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.protocol.ElectionMessage.NewMembers;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
@@ -240,6 +242,13 @@ class FollowerTest {
         assertThat(calls)
                 .filteredOn(name -> name.startsWith("on"))
                 .containsExactly("onVoteRequest", "onPreVote", "onLinkDown", "onDiskReplaced");
+
+        calls.clear();
+        Configuration.Member addedAgain = new Configuration.Member(N2, Roster.Role.VOTER, 0, "host2", 222);
+        List<Configuration.Member> members = new ArrayList<>(ScriptedKernel.voters("1 3"));
+        members.add(addedAgain);
+        node.receive(1, new NewMembers(new Configuration(1, 1, members), 3));
+        assertThat(calls).as("a disk that a list names").contains("onDiskReplaced");
     }
 
     static Stream<Arguments> ignoredEvents() {

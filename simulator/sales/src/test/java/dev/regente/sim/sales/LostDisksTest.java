@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No acknowledged sale is lost or doubled, and the shop sells again, when a disk is restored or lost while the members change. */
@@ -61,21 +62,21 @@ class LostDisksTest {
 
     @Test
     void noSaleIsLostAndSalesResume() {
-        for (long seed : Seeds.of(8, 400)) {
+        for (long seed : Seeds.of(8, 2_000)) {
             GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(seed));
         }
     }
 
-    /** The leaving node's acknowledgement of a sale arrives a tenth of a millisecond after the log has consented to the removal. */
-    @Test
-    void noSaleIsCommittedBetweenTheConsentAndTheRemoval() {
-        GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(68_295_969));
-    }
-
-    /** A removed leader meets a voter's new disk, is added again, and later needs the vote of that voter. */
-    @Test
-    void formerLeaderCountsTheVoteOfADiskThatItMetWhileItWasRemoved() {
-        GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(77_796_530));
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "no sale is committed between the log's consent and a removal, 68295969",
+        "a former leader counts a disk that it met while it was removed, 77796530",
+        "a list that undoes a removal brings no lost disk back, 500003977",
+        "an observer with a replaced disk that has missed two changes is not stale, 500001507",
+        "nor is a removed node, 500003199"
+    })
+    void runThatHasFoundADefect(String story, long seed) {
+        GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(seed));
     }
 
     @Test
