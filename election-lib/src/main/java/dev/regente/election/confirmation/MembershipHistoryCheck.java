@@ -225,14 +225,16 @@ final class MembershipHistoryCheck {
             return isProven && !mayPredateRestore(from, message) ? Verdict.PROVES_STALE : Verdict.MAY_BE_AHEAD;
         }
         boolean hasLaterTerm = own.term() > id.term() || roles.leader.leadTerm() >= id.term();
-        // A node without a vote misses changes all the time. The sender's history shows that its list was a real one.
-        boolean merelyLags = !node.hasVote()
+        // A node without a vote often misses changes. If the sender's history reaches back to its list, it may only
+        // lag.
+        boolean mayOnlyLag = !hasLaterTerm
+                && !node.hasVote()
                 && mine != null
                 && theirs != null
                 && ahead <= theirs.history().steps().size()
                 && !node.settings().has(LegacyBehaviour.STOPS_LAGGING_OBSERVER);
-        if (ahead > 1 && (hasLaterTerm || (isUnknownThere && roles.follower.isFollowing() && !merelyLags))) {
-            return theirs == null ? Verdict.MAY_BE_AHEAD : Verdict.AHEAD;
+        if (ahead > 1 && (hasLaterTerm || (isUnknownThere && roles.follower.isFollowing()))) {
+            return theirs == null || mayOnlyLag ? Verdict.MAY_BE_AHEAD : Verdict.AHEAD;
         }
         boolean wentBack =
                 ahead < -1 || (ahead < 0 && theirs != null && theirs.voters().size() == 1);

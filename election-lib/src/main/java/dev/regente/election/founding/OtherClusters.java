@@ -124,9 +124,12 @@ final class OtherClusters {
 
     /** A voter that this node has dropped holds nobody: it stops when it reads this node's answer. */
     private boolean mayHold(NodeReport peer) {
+        return isForeign(peer) && peer.stage() != Stage.STOPPED && !isDropped(peer);
+    }
+
+    private boolean isDropped(NodeReport peer) {
         Lineage lineage = own.stored.lineage();
-        boolean isDropped = peer.ranAs().isUnknown() ? lineage.isForced() : lineage.hasDropped(peer.ranAs(), 0);
-        return isForeign(peer) && peer.stage() != Stage.STOPPED && !isDropped;
+        return peer.ranAs().isUnknown() ? lineage.isForced() : lineage.hasDropped(peer.ranAs(), 0);
     }
 
     private boolean hasReleased(NodeId id) {
@@ -152,17 +155,16 @@ final class OtherClusters {
     /** Returns the reachable nodes of other clusters, each with its voters. */
     Map<NodeId, Voters> listForeign() {
         Map<NodeId, Voters> foreign = new TreeMap<>();
-        peers.findAll(peer -> raisesAlarm(peer.node()) || holders.contains(peer.node()))
+        peers.findAll(peer -> raisesAlarm(peer) || holders.contains(peer.node()))
                 .forEach(peer -> foreign.put(peer.node(), peer.voters()));
         return foreign;
     }
 
-    private boolean raisesAlarm(NodeId peer) {
-        Long since = foreignSince.get(peer);
+    private boolean raisesAlarm(NodeReport peer) {
+        Long since = foreignSince.get(peer.node());
         // Dropped voters stop at a forced node's first answer, so their first report is the only sign that they have
         // led.
-        return since != null
-                && (own.stored.lineage().isForced() || peers.getArrivalNanos(peer) - since >= SECOND_REPORT_NANOS);
+        return since != null && (isDropped(peer) || peers.getArrivalNanos(peer.node()) - since >= SECOND_REPORT_NANOS);
     }
 
     /** Returns whether the peer belongs to another cluster, in a way that the rules R14 and R15 do not cover. */
