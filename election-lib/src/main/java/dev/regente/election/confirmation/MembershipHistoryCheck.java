@@ -225,14 +225,14 @@ final class MembershipHistoryCheck {
             return isProven && !mayPredateRestore(from, message) ? Verdict.PROVES_STALE : Verdict.MAY_BE_AHEAD;
         }
         boolean hasLaterTerm = own.term() > id.term() || roles.leader.leadTerm() >= id.term();
-        // A node without a vote often misses changes. If the sender's history reaches back to its list, it may only
-        // lag.
+        // If the sender's history reaches back to this node's list, this node may only have missed changes. With lists
+        // of one term, even a voter need not stop, because a stale leader of that term would stop itself.
         boolean mayOnlyLag = !hasLaterTerm
-                && !node.hasVote()
+                && (!node.hasVote() || own.term() == id.term())
                 && mine != null
                 && theirs != null
                 && ahead <= theirs.history().steps().size()
-                && !node.settings().has(LegacyBehaviour.STOPS_LAGGING_OBSERVER);
+                && !node.settings().has(LegacyBehaviour.STOPS_LAGGING_FOLLOWER);
         if (ahead > 1 && (hasLaterTerm || (isUnknownThere && roles.follower.isFollowing()))) {
             return theirs == null || mayOnlyLag ? Verdict.MAY_BE_AHEAD : Verdict.AHEAD;
         }

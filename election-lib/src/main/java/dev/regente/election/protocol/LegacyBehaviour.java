@@ -31,8 +31,8 @@ public enum LegacyBehaviour {
     KEEPS_OUTDATED_VOTES,
     /** A list of members that undoes an unfinished change brings back the disks that it names, as up to release 0.9. */
     RETURNS_TO_LOST_DISK,
-    /** A node without a vote and with a replaced disk takes itself for stale if it has missed two changes, as up to release 0.9. */
-    STOPS_LAGGING_OBSERVER;
+    /** A follower with a replaced disk takes itself for stale if it has missed two changes, as up to release 0.9. */
+    STOPS_LAGGING_FOLLOWER;
 
     /** How release 0.5 nominated, apart from having no {@link Stagger}. */
     public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Collections.unmodifiableSet(EnumSet.of(
@@ -49,7 +49,7 @@ public enum LegacyBehaviour {
             all.addAll(NOMINATION_OF_0_5);
         }
         if (predatesRelease010) {
-            all.addAll(EnumSet.of(IGNORES_LATE_OK, KEEPS_OUTDATED_VOTES, RETURNS_TO_LOST_DISK, STOPS_LAGGING_OBSERVER));
+            all.addAll(EnumSet.of(IGNORES_LATE_OK, KEEPS_OUTDATED_VOTES, RETURNS_TO_LOST_DISK, STOPS_LAGGING_FOLLOWER));
         }
         return all;
     }

@@ -73,7 +73,8 @@ class LostDisksTest {
         "a former leader counts a disk that it met while it was removed, 77796530",
         "a list that undoes a removal brings no lost disk back, 500003977",
         "an observer with a replaced disk that has missed two changes is not stale, 500001507",
-        "nor is a removed node, 500003199"
+        "nor is a removed node, 500003199",
+        "nor a voter that has missed its removal, 510005505"
     })
     void runThatHasFoundADefect(String story, long seed) {
         GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(seed));
