@@ -158,7 +158,7 @@ final class EditedCluster {
         disk.stores.replaceAll((file, stored) -> file.equals(FoundingKernel.STORE)
                 ? forced.toValue()
                 : TermRecord.fromValue(stored).forceAlone(forced.termFloor(), 0).toValue());
-        invariants.onForced(disk, votes, forced.lineage());
+        invariants.onForced(toId(machine), disk, votes, forced.lineage());
     }
 
     /** From now on the promises are those of a new cluster, and the present disks are no part of it. */

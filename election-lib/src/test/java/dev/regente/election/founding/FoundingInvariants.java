@@ -34,7 +34,7 @@ final class FoundingInvariants {
         /** A second cluster was founded, and not told apart from a restored one, which has no lineage. */
         RESTORED_CLUSTER_UNNOTICED,
         /**
-         * A restored node was no member for the forced node, so it runs on, as a node of a later restore would. This only
+         * A restored node and the forced node did not know each other as members, so it runs on, as a node of a later restore would. This only
          * lets the operator erase that node; all promises still hold.
          */
         RESTORED_NODE_NOT_DROPPED
@@ -77,6 +77,7 @@ final class FoundingInvariants {
     private final Set<Lineage> borrowed = new HashSet<>();
 
     private Lineage forced = Lineage.UNKNOWN;
+    private NodeId forcedNode;
     private Entry lastAcknowledged;
 
     FoundingInvariants(EditedCluster cluster) {
@@ -121,7 +122,7 @@ final class FoundingInvariants {
     }
 
     /** The operator has accepted the loss of all that this disk lacks. */
-    void onForced(Disk disk, StoredVotes votes, Lineage lineage) {
+    void onForced(NodeId id, Disk disk, StoredVotes votes, Lineage lineage) {
         forcedDisks.clear();
         forcedDisks.add(disk);
         for (Member member : votes.listMembers()) {
@@ -134,11 +135,18 @@ final class FoundingInvariants {
         }
         lastAcknowledged = disk.last;
         forced = lineage;
+        forcedNode = id;
     }
 
     /** Returns whether a node was forced to go on without this restored node, and cannot tell it so. */
     boolean isRestoredAndUnknownToForcedNode(EditedNode node) {
-        return isRestoredWithoutLineage(node.disk) && isUnknownToForcedNode(node);
+        return isRestoredWithoutLineage(node.disk) && (isUnknownToForcedNode(node) || hasNeverMetForcedNode(node));
+    }
+
+    private boolean hasNeverMetForcedNode(EditedNode node) {
+        return forcedNode != null
+                && !node.plan().voters().contains(forcedNode)
+                && node.election.termRecord().listPeerDisks(forcedNode::equals).isEmpty();
     }
 
     boolean isUnknownToForcedNode(EditedNode node) {

@@ -350,7 +350,11 @@ class FoundingSimulationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"66384594, RESTORED_CLUSTER_UNNOTICED", "66384596, RESTORED_NODE_NOT_DROPPED"})
+    @CsvSource({
+        "66384594, RESTORED_CLUSTER_UNNOTICED",
+        "66384596, RESTORED_NODE_NOT_DROPPED",
+        "987668662, RESTORED_NODE_NOT_DROPPED"
+    })
     void restoredClusterMeetsAStatedException(long seed, Exemption exemption) {
         assertThat(operate(Kind.RESTORED, seed)).contains("exempt " + exemption);
     }
