@@ -159,6 +159,10 @@ final class FoundingInvariants {
         }
         noteMember(node);
         Hold hold = node.plan().hold();
+        if (hold == Hold.OTHER_CLUSTER || !node.decision.foreign().isEmpty()) {
+            // The node may have met a second cluster between that cluster's first vote and its first leader.
+            cluster.nodes().stream().filter(EditedNode::isUnderTest).forEach(this::noteMember);
+        }
         cluster.check(
                 hold != Hold.FOUNDED_APART && (hold != Hold.DROPPED || !forced.isUnknown()),
                 "only the command stops a node for good");

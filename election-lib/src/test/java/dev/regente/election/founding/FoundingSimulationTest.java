@@ -421,6 +421,7 @@ class FoundingSimulationTest {
     @CsvSource({
         "a node opens its second election just before each check, NAMED_ELECTIONS, 3, 148869",
         "a late report changes the plan of a node that is about to vote, NAMED_ELECTIONS, 1, 154358",
+        "a second cluster holds a node before it has a leader, WITH_LOG, 2, 111858",
         "a sole voter meets changed members that do not list it, WITH_LOG, 3, 83327",
         "two sole voters grow apart although their settings are equal, WITH_LOG, 1, 39951"
     })
