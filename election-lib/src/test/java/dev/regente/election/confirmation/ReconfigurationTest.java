@@ -111,18 +111,18 @@ class ReconfigurationTest {
         assertThat(node.kernel.termRecord().collectRemovedMembers()).containsExactly(NodeId.of(4));
     }
 
-    /** The new disk has no barrier, so a lease that rested on the old disk's acknowledgement would protect nothing. */
+    /** A new or restored disk has no barrier, so a lease that rested on an earlier acknowledgement would protect nothing. */
     @ParameterizedTest
-    @CsvSource({"true, false", "false, true"})
-    void nodeThatIsAddedAgainHasAcknowledgedNothing(boolean hasRule, boolean counts) {
+    @CsvSource({"true, 11, false", "true, 1, false", "false, 1, true"})
+    void nodeThatIsAddedAgainHasAcknowledgedNothing(boolean hasRule, long disk, boolean counts) {
         node.removed = hasRule ? Set.of() : Set.of(Rule.LEASE_GRANTED_BEFORE_CHANGE);
         leadWithStoredMembers();
         assertThat(change(voters("2 3"))).isEmpty();
         node.acknowledge(2, 2);
-        List<Configuration.Member> withNewDisk = new ArrayList<>(voters("2 3"));
-        withNewDisk.add(new Configuration.Member(N1, Roster.Role.VOTER, 0, "host1", 11));
+        List<Configuration.Member> addedAgain = new ArrayList<>(voters("2 3"));
+        addedAgain.add(new Configuration.Member(N1, Roster.Role.VOTER, 0, "host1", disk));
 
-        assertThat(change(withNewDisk)).isEmpty();
+        assertThat(change(addedAgain)).isEmpty();
 
         assertThat(node.kernel.isAcknowledgedBy(N1, node.effects.now())).isEqualTo(counts);
     }
