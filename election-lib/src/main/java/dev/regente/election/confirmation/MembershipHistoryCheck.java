@@ -110,6 +110,13 @@ final class MembershipHistoryCheck {
         ignored.remove(peer);
     }
 
+    /** Lets no comparison with an earlier configuration of this node stop it. The peers stay ignored. */
+    void onMembersAdopted() {
+        if (!node.settings().has(LegacyBehaviour.STOPS_LAGGING_FOLLOWER)) {
+            ignored.replaceAll((peer, verdict) -> verdict == Verdict.AHEAD ? Verdict.MAY_BE_AHEAD : verdict);
+        }
+    }
+
     /**
      * Returns whether this node may adopt the configuration in {@code message}. That is forbidden if either node
      * remembers a different disk for the other, or if the sender may belong to the cluster from before a restore.

@@ -89,6 +89,7 @@ final class PeerMessages {
                 boolean isNewer = roles.members.shouldAdopt(news.members());
                 roles.changeMembers(news.members());
                 if (isNewer) {
+                    historyCheck.onMembersAdopted();
                     admission.askAgainAfterChange();
                 }
                 admission.onMembersChanged();

@@ -74,7 +74,8 @@ class LostDisksTest {
         "a list that undoes a removal brings no lost disk back, 500003977",
         "an observer with a replaced disk that has missed two changes is not stale, 500001507",
         "nor is a removed node, 500003199",
-        "nor a voter that has missed its removal, 510005505"
+        "nor a voter that has missed its removal, 510005505",
+        "nor one that has caught up since it compared the lists, 223171845"
     })
     void runThatHasFoundADefect(String story, long seed) {
         GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(seed));
