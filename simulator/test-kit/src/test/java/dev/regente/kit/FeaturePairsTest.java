@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,14 @@ class FeaturePairsTest {
             assertThat(runs.stream().flatMap(run -> run.use().voterCounts.stream()))
                     .contains(1, 2, 3);
         }
+    }
+
+    /** A voter acknowledges term 6 only. The leader restarts, wins term 8, and transfers leadership within the first lease. */
+    @Test
+    void releaseOfALaterTermEndsTheEarlierLeaseOfItsLeader() {
+        Run run = check(EnumSet.of(Feature.MEMBER_CHANGE, Feature.LEASE_CHANGE), 733_698_983);
+
+        assertThat(run.isExcused()).isFalse();
     }
 
     /** In every other run, an operator replaces a lost disk. */

@@ -50,7 +50,9 @@ final class VoterChecks implements Checker {
     private final Map<NodeId, Vote> acknowledged = new HashMap<>();
     private final Map<NodeId, Lease> leases = new HashMap<>();
     private final Map<Heartbeat, Long> arrivals = new HashMap<>();
-    private final Set<Vote> released = new HashSet<>();
+    /** The last term that each leader has released. It then leads in no earlier term either. */
+    private final Map<NodeId, Long> releasedTerms = new HashMap<>();
+
     private final Map<NodeId, Long> disks = new HashMap<>();
     private final Set<Warning> warnings = new HashSet<>();
     private Assumptions assumptions;
@@ -114,9 +116,9 @@ final class VoterChecks implements Checker {
                 checkDisk(o.node(), world);
                 noteAck(o.node(), sent.to(), ack, world.incarnation(o.node()) > 1 ? restartLeaseNanos : leaseNanos);
             } else if (body instanceof ElectionMessage.HandOff handOff) {
-                released.add(new Vote(handOff.term(), o.node()));
+                releasedTerms.merge(o.node(), handOff.term(), Math::max);
             } else if (body instanceof ElectionMessage.Resigned resigned) {
-                released.add(new Vote(resigned.term(), o.node()));
+                releasedTerms.merge(o.node(), resigned.term(), Math::max);
             }
         }
     }
@@ -176,7 +178,7 @@ final class VoterChecks implements Checker {
         if (lease != null
                 && !lease.leader().equals(supported)
                 && world.now() < lease.untilNanos()
-                && !released.contains(new Vote(lease.term(), lease.leader()))) {
+                && releasedTerms.getOrDefault(lease.leader(), 0L) < lease.term()) {
             report(
                     world,
                     "lease-is-respected",
