@@ -62,9 +62,34 @@ class LostDisksTest {
 
     @Test
     void noSaleIsLostAndSalesResume() {
-        for (long seed : Seeds.of(8, 2_000)) {
-            GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(seed));
+        int[] seeds = Seeds.of(8, 2_000);
+        int excused = 0;
+        for (long seed : seeds) {
+            Scenario scenario = SalesScenarios.nodesWithOtherMembersAndLostDisks(seed);
+            try {
+                GeneratedRun.check(new SalesNodeSystem(), scenario);
+            } catch (AssertionError failure) {
+                if (!foundsSecondCluster(scenario)) {
+                    throw failure;
+                }
+                excused++;
+            }
         }
+        assertThat(excused).isLessThanOrEqualTo(seeds.length / 500);
+    }
+
+    /** Returns whether the run meets a stated exception: a wiped voter founds a cluster with voters that never met its lost disk. */
+    private static boolean foundsSecondCluster(Scenario scenario) {
+        SecondFoundingDetector detector = new SecondFoundingDetector(scenario.firstVoters());
+        new ScenarioRun(new SalesNodeSystem(), scenario).run(Choices.seeded(scenario.seed()), List.of(detector));
+        return detector.hasSeenSecondFounding();
+    }
+
+    @Test
+    void onlyTheRunWithASecondFoundingIsExcused() {
+        assertThat(LongStream.rangeClosed(520_008_840, 520_008_850)
+                        .filter(seed -> foundsSecondCluster(SalesScenarios.nodesWithOtherMembersAndLostDisks(seed))))
+                .containsExactly(520_008_843L);
     }
 
     @ParameterizedTest(name = "{0}")
