@@ -15,6 +15,7 @@ import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -63,7 +64,7 @@ class LostDisksTest {
     @Test
     void noSaleIsLostAndSalesResume() {
         int[] seeds = Seeds.of(8, 2_000);
-        int excused = 0;
+        List<Long> excused = new ArrayList<>();
         for (long seed : seeds) {
             Scenario scenario = SalesScenarios.nodesWithOtherMembersAndLostDisks(seed);
             try {
@@ -72,10 +73,10 @@ class LostDisksTest {
                 if (!foundsSecondCluster(scenario)) {
                     throw failure;
                 }
-                excused++;
+                excused.add(seed);
             }
         }
-        assertThat(excused).isLessThanOrEqualTo(seeds.length / 500);
+        assertThat(excused).as("seeds with a second founding").hasSizeLessThanOrEqualTo(seeds.length / 500);
     }
 
     /** Returns whether the run meets a stated exception: a wiped voter founds a cluster with voters that never met its lost disk. */
