@@ -33,6 +33,7 @@ final class Leader {
     private final LocalNode node;
     private final Voter voter;
     private final Peers peers;
+    final RenewalCheck renewals;
 
     /** The newest term won in this process, 0 if none. */
     private long leadTerm;
@@ -73,6 +74,7 @@ final class Leader {
         this.node = node;
         this.voter = voter;
         this.peers = peers;
+        this.renewals = new RenewalCheck(node);
     }
 
     long leadTerm() {
@@ -335,6 +337,7 @@ final class Leader {
     private void activateLeadTerm(long until, long leaseNanos) {
         if (token > 0) {
             node.publish(new ElectionNotice.Revoked(token, Reason.RENEWED));
+            renewals.onRenewed();
         } else {
             leadStartNanos = node.now();
         }
@@ -372,7 +375,9 @@ final class Leader {
     // ------------------------------------------------------------------ higher terms (R12)
 
     void addVoterInHigherTerm(NodeId voterId) {
-        votersInHigherTerm.add(voterId);
+        if (votersInHigherTerm.add(voterId) && holdsToken() && !voterId.equals(node.self())) {
+            renewals.onHigherTermSeen();
+        }
     }
 
     boolean hasVotersInHigherTerm() {
@@ -415,6 +420,7 @@ final class Leader {
     void revokeToken(Reason reason) {
         node.stopTimer(LEAD_END);
         node.stopTimer(AT_RISK);
+        renewals.reset();
         if (token > 0) {
             long endedToken = token;
             token = 0;
@@ -437,6 +443,7 @@ final class Leader {
         state.nodes("strays", votersInHigherTerm);
         state.byNode("followingSince", "at", "stampNanos", followingSince);
         state.byNode("acks", "at", "stampNanos", acks);
+        renewals.saveOrRestoreFields(state);
         if (state.optional("shorterLeases", !shorterLeases.isEmpty())) {
             state.byNode("shorterLeases", "of", "leaseNanos", shorterLeases);
         } else {

@@ -110,9 +110,10 @@ final class RoleChanges implements Nominator.Confirmation {
         node.startTimer(STABLE, 2 * node.settings().timeoutNanos());
     }
 
-    /** Resets the back-off and the deadlines, because the leadership has lasted. */
+    /** Resets the back-off, the deadlines and the check of renewals, because the leadership has lasted. */
     void resetBackOff() {
         failures = 0;
+        leader.renewals.reset();
         node.deadlines().reset();
     }
 
@@ -447,16 +448,23 @@ final class RoleChanges implements Nominator.Confirmation {
      * not above it campaigns for a higher term.
      */
     void raiseTermFloor(long term) {
+        boolean isNews = term > termFloor;
         termFloor = Math.max(termFloor, term);
         observeTerm(term);
         if (leader.holdsToken() && leader.leadTerm() <= term) {
+            if (isNews) {
+                leader.renewals.onHigherTermSeen();
+            }
             renewTerm();
         }
     }
 
     /** Campaigns for a higher term while the old lease runs on (rule R12). */
     private void renewTerm() {
-        if (leader.holdsToken() && !leader.isAwaitingAcks() && !candidate.isCampaigning()) {
+        if (leader.holdsToken()
+                && !leader.isAwaitingAcks()
+                && !candidate.isCampaigning()
+                && leader.renewals.allowsRenewal(leader.leaseEndNanos())) {
             node.explain("renews", "token", leader.token(), "above", candidate.highestTerm());
             campaign();
         }

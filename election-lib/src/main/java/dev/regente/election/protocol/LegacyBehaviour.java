@@ -32,7 +32,9 @@ public enum LegacyBehaviour {
     /** A list of members that undoes an unfinished change brings back the disks that it names, as up to release 0.9. */
     RETURNS_TO_LOST_DISK,
     /** A follower with a replaced disk takes itself for stale if it has missed two changes, as up to release 0.9. */
-    STOPS_LAGGING_FOLLOWER;
+    STOPS_LAGGING_FOLLOWER,
+    /** At {@code tokens}, a leader renews its term again and again to win back the voters of a rival, as up to release 0.9. */
+    RENEWS_AGAINST_RIVAL;
 
     /** How release 0.5 nominated, apart from having no {@link Stagger}. */
     public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Collections.unmodifiableSet(EnumSet.of(
@@ -49,7 +51,12 @@ public enum LegacyBehaviour {
             all.addAll(NOMINATION_OF_0_5);
         }
         if (predatesRelease010) {
-            all.addAll(EnumSet.of(IGNORES_LATE_OK, KEEPS_OUTDATED_VOTES, RETURNS_TO_LOST_DISK, STOPS_LAGGING_FOLLOWER));
+            all.addAll(EnumSet.of(
+                    IGNORES_LATE_OK,
+                    KEEPS_OUTDATED_VOTES,
+                    RETURNS_TO_LOST_DISK,
+                    STOPS_LAGGING_FOLLOWER,
+                    RENEWS_AGAINST_RIVAL));
         }
         return all;
     }

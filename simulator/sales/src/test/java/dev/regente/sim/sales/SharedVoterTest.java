@@ -1,0 +1,76 @@
+package dev.regente.sim.sales;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.replay.GeneratedRun;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Seeds;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Two sales nodes cannot reach each other, and both campaign when the third returns. Their logs ask for higher terms too, which must not
+ * keep them competing for the third node.
+ */
+@Tag("slow")
+class SharedVoterTest {
+    /** Each rival renews once. A voter with a higher term can cause one more renewal before and after that. */
+    private static final int MOST_RENEWALS = 4;
+
+    private static Scenario createScenario(int seed) {
+        return ScenarioYaml.read("shared", """
+                name: two sales nodes share a voter
+                system: sales-nodes
+                until: 28s
+                cluster: { nodes: 3 }
+                network: { latency: { uniform: [1ms, 10ms] } }
+                faults:
+                  - { at: 2s, partition: [[2], [3]], heal: 12s }
+                  - { at: 2s, crash: 1, for: 1500ms }
+                seed:\s""" + seed);
+    }
+
+    /** Returns the longest series of renewals. The workload also transfers leadership, which ends a series. */
+    private static int countRenewalsInARow(Scenario scenario) {
+        AtomicInteger series = new AtomicInteger();
+        AtomicInteger longest = new AtomicInteger();
+        new ScenarioRun(new SalesNodeSystem(), scenario)
+                .run(Choices.seeded(scenario.seed()), List.of((occurrence, world) -> {
+                    for (Notice notice : occurrence.notices()) {
+                        if (notice instanceof ElectionNotice.Revoked revoked) {
+                            series.set(revoked.reason() == ElectionNotice.Reason.RENEWED ? series.get() + 1 : 0);
+                            longest.accumulateAndGet(series.get(), Math::max);
+                        }
+                    }
+                }));
+        return longest.get();
+    }
+
+    @Test
+    void oneCoordinatorRemains() {
+        for (int seed : Seeds.of(10, 400)) {
+            GeneratedRun.check(new SalesNodeSystem(), createScenario(seed));
+            assertThat(countRenewalsInARow(createScenario(seed)))
+                    .as("seed %s", seed)
+                    .isLessThanOrEqualTo(MOST_RENEWALS);
+        }
+    }
+
+    @Test
+    void coordinatorsOfRelease09CompeteWithoutEnd() {
+        assertThat(IntStream.rangeClosed(1, 10)
+                        .mapToObj(SharedVoterTest::createScenario)
+                        .map(each -> each.with(each.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true")))
+                        .anyMatch(each -> countRenewalsInARow(each) > 5 * MOST_RENEWALS))
+                .isTrue();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.regente.sim.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Seeds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Two sides cannot reach each other, and each has a majority with the voters that both reach. When those voters return from an outage, both
+ * sides campaign at once. One of them must prevail.
+ */
+@Tag("slow")
+class SharedVotersTest {
+    private static Scenario draw(String algorithm, String safety, long seed) {
+        Choices.Stream draw = Choices.seeded(seed).stream("sides");
+        int nodes = List.of(3, 3, 4, 5).get(draw.choose(4));
+        List<Integer> shared =
+                new ArrayList<>(IntStream.rangeClosed(1, nodes).boxed().toList());
+        List<Integer> left = new ArrayList<>();
+        List<Integer> right = new ArrayList<>();
+        for (int size = (nodes - 1) / 2; size > 0; size--) {
+            left.add(shared.remove(draw.choose(shared.size())));
+            right.add(shared.remove(draw.choose(shared.size())));
+        }
+        List<Integer> sides = new ArrayList<>(left);
+        sides.addAll(right);
+        long backMillis = draw.between(3_000, 4_000);
+        String outage = draw.choose(2) == 0
+                ? "partition: [" + shared + ", " + sides + "], heal: " + backMillis + "ms"
+                : "crash: " + shared + ", for: " + (backMillis - 2_000) + "ms";
+        return ScenarioYaml.read("sides", """
+                name: two sides share voters
+                system: election
+                seed: %s
+                until: 16s
+                cluster: { algorithm: %s, safety: %s, nodes: %s }
+                network: { latency: { uniform: [1ms, %sms] } }
+                faults:
+                  - { at: 2s, partition: [%s, %s], silent: %s }
+                  - { at: 2s, %s }
+                """.formatted(
+                        seed,
+                        algorithm,
+                        safety,
+                        nodes,
+                        List.of(2, 10, 50).get(draw.choose(3)),
+                        left,
+                        right,
+                        draw.choose(2) == 0,
+                        outage));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})
+    void oneLeaderRemains(String algorithm, String safety) {
+        IntStream.of(Seeds.of(100, 2_000))
+                .parallel()
+                .forEach(seed -> GeneratedRun.check(draw(algorithm, safety, seed)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bully", "ring"})
+    void leadersOfRelease09TakeTheVotersFromEachOtherWithoutEnd(String algorithm) {
+        assertThat(IntStream.rangeClosed(1, 100)
+                        .mapToObj(seed -> draw(algorithm, "tokens", seed))
+                        .map(each -> each.with(each.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true")))
+                        .anyMatch(each ->
+                                new ScenarioRun(each).run().firstFailure().startsWith("leader-changes-bounded")))
+                .isTrue();
+    }
+}
