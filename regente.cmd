@@ -123,6 +123,8 @@ rem the young generation of a server is no larger than it has to be: the less th
 if "%~1"=="server" set "heap=-Xmn80m -Xmx256m"
 if "%~1"=="server" set "flags="
 if "%~1"=="bench" set "flags="
+rem force-alone may read the database and the log of a sales server
+if "%~1"=="node" if "%~2"=="force-alone" goto archive
 if "%~1"=="node" goto node
 if "%~1"=="run" goto node
 if "%~1"=="sim" goto sim

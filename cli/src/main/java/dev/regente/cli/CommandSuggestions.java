@@ -38,12 +38,14 @@ final class CommandSuggestions {
 
     /** Returns a suggestion for a misspelled subcommand. */
     static Optional<String> suggestSubcommand(ParameterException e) {
-        if (!(e instanceof UnmatchedArgumentException unmatched)
+        CommandLine command = e.getCommandLine();
+        // The commands node and run have no subcommands, and their class path lacks SpellingSuggestions.
+        if (command.getSubcommands().isEmpty()
+                || !(e instanceof UnmatchedArgumentException unmatched)
                 || unmatched.isUnknownOption()
                 || unmatched.getUnmatched().isEmpty()) {
             return Optional.empty();
         }
-        CommandLine command = e.getCommandLine();
         return SpellingSuggestions.findClosest(
                         unmatched.getUnmatched().get(0),
                         List.copyOf(command.getSubcommands().keySet()))

@@ -132,6 +132,41 @@ class ArchitectureTest {
         }
     }
 
+    /**
+     * The launcher gives the commands node and run only a few jars, which no test in this process would notice. Before you add a class
+     * here, let {@code ArchiveIT} show that those commands do not load it, or that the launcher then gives them all jars.
+     */
+    @Test
+    void onlyKnownClassesOfTheCommandLineNeedMoreJarsThanANodeHas() {
+        DescribedPredicate<JavaClass> ofNode = resideInAnyPackage(
+                        "java..",
+                        "javax..",
+                        "com.sun..",
+                        "picocli..",
+                        "org.slf4j..",
+                        "org.jspecify..",
+                        "dev.regente.cli",
+                        "dev.regente.election..")
+                .and(DescribedPredicate.not(resideInAPackage("dev.regente.election.kubernetes..")));
+
+        assertThat(main.stream()
+                        .filter(each -> each.getPackageName().equals("dev.regente.cli"))
+                        .filter(each -> each.getDirectDependenciesFromSelf().stream()
+                                .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                                .anyMatch(target -> !target.isPrimitive() && !ofNode.test(target)))
+                        .map(JavaClass::getSimpleName))
+                .containsExactlyInAnyOrder(
+                        "ClassDataSharingTrainer",
+                        "CommandSuggestions",
+                        "DatabaseLeaseStoreFactory",
+                        "DemoCommand",
+                        "ForceAloneCommand",
+                        "Main",
+                        "ManualCommand",
+                        "SimulatorCommand",
+                        "StoreOptions");
+    }
+
     @TestFactory
     Stream<DynamicTest> pureCodeUsesOnlyValues() {
         return Stream.of(PURE)

@@ -2,6 +2,7 @@ package dev.regente.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.kit.FreePorts;
 import dev.regente.support.MarkdownLinks;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,15 +44,10 @@ class ArchiveIT {
         return page.substring(begin, page.indexOf("```", begin));
     }
 
-    @Test
-    void scenarioOfTheReadmeRunsAsPrinted() throws Exception {
-        String readme = Files.readString(archive.resolve("README.md"));
-        Files.writeString(archive.resolve("split.yaml"), findBlock(readme, "name: the leader is cut off"));
-        List<String> session =
-                findBlock(readme, "./regente sim run split.yaml").lines().toList();
-
+    /** Runs a line in a shell, checks its exit status, and returns what it has printed. */
+    private static String runInArchive(String line, int status) throws Exception {
         Path output = temporary.resolve("output");
-        ProcessBuilder command = new ProcessBuilder("sh", "-c", session.get(0))
+        ProcessBuilder command = new ProcessBuilder("sh", "-c", line)
                 .directory(archive.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
@@ -66,9 +62,36 @@ class ArchiveIT {
         } finally {
             process.destroyForcibly();
         }
+        assertThat(process.exitValue()).as(Files.readString(output)).isEqualTo(status);
+        return Files.readString(output);
+    }
 
-        assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-        assertThat(Files.readAllLines(output))
+    /** The launcher gives these commands fewer jars than the others. */
+    @Test
+    void eachActionOfANodeFindsItsClasses() throws Exception {
+        // Without a cache of classes, which would take longer to make than these commands take.
+        String regente = "REGENTE_NO_BUILD=1 ./regente ";
+        String peers = " --peers " + FreePorts.peers(1);
+        String data = " --data ../node";
+
+        assertThat(runInArchive(regente + "run --id 1" + peers + data + " -- echo working", 0))
+                .contains("working");
+        assertThat(runInArchive(regente + "node replace --id 1" + peers + data, 2))
+                .contains("already holds votes");
+        assertThat(runInArchive(regente + "node replace now --id 1" + peers + data, 2))
+                .contains("'now'");
+        assertThat(runInArchive(regente + "node members" + peers, 1)).contains("regente node");
+        assertThat(runInArchive(regente + "node force-alone --yes" + data, 0)).contains("is now the only voter");
+    }
+
+    @Test
+    void scenarioOfTheReadmeRunsAsPrinted() throws Exception {
+        String readme = Files.readString(archive.resolve("README.md"));
+        Files.writeString(archive.resolve("split.yaml"), findBlock(readme, "name: the leader is cut off"));
+        List<String> session =
+                findBlock(readme, "./regente sim run split.yaml").lines().toList();
+
+        assertThat(runInArchive(session.get(0), 0).lines())
                 .containsSubsequence(session.stream()
                         .skip(1)
                         .filter(line -> !line.equals("..."))
