@@ -12,6 +12,7 @@ import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionNotice.Reason;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.Locale;
@@ -249,8 +250,16 @@ final class LeadershipTransfers {
             roles.handleVote(heir.node(), heir.boot(), new Vote(heir.term(), release));
         } else {
             voter.applyRelease(release);
-            roles.handleRelease(from, release);
+            roles.handleRelease(heir != null && awaitsUnreachableSuccessor() ? heir.node() : from, release);
         }
+    }
+
+    /**
+     * Returns whether this node leaves time for a successor that it cannot reach. Without leases, the other voters would
+     * support this node although they have just voted for the successor.
+     */
+    private boolean awaitsUnreachableSuccessor() {
+        return !node.settings().isLeased() && !node.settings().has(LegacyBehaviour.DEPOSES_UNREACHABLE_SUCCESSOR);
     }
 
     /**

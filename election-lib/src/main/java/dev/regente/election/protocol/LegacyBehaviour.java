@@ -34,7 +34,9 @@ public enum LegacyBehaviour {
     /** A follower with a replaced disk takes itself for stale if it has missed two changes, as up to release 0.9. */
     STOPS_LAGGING_FOLLOWER,
     /** At {@code tokens}, a leader renews its term again and again to win back the voters of a rival, as up to release 0.9. */
-    RENEWS_AGAINST_RIVAL;
+    RENEWS_AGAINST_RIVAL,
+    /** At {@code tokens}, a node that cannot reach the successor of a transfer campaigns at once, as up to release 0.9. */
+    DEPOSES_UNREACHABLE_SUCCESSOR;
 
     /** How release 0.5 nominated, apart from having no {@link Stagger}. */
     public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Collections.unmodifiableSet(EnumSet.of(
@@ -56,7 +58,8 @@ public enum LegacyBehaviour {
                     KEEPS_OUTDATED_VOTES,
                     RETURNS_TO_LOST_DISK,
                     STOPS_LAGGING_FOLLOWER,
-                    RENEWS_AGAINST_RIVAL));
+                    RENEWS_AGAINST_RIVAL,
+                    DEPOSES_UNREACHABLE_SUCCESSOR));
         }
         return all;
     }

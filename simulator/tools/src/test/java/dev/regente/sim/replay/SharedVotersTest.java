@@ -10,18 +10,17 @@ import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Two sides cannot reach each other, and each has a majority with the voters that both reach. When those voters return from an outage, both
- * sides campaign at once. One of them must prevail.
- */
+/** Two sides cannot reach each other for good, and each has a majority with the voters that both reach. One of them must prevail. */
 @Tag("slow")
 class SharedVotersTest {
-    private static Scenario draw(String algorithm, String safety, long seed) {
+    /** The shared voters return from an outage, and both sides campaign at once. */
+    private static Scenario drawReturn(String algorithm, String safety, long seed) {
         Choices.Stream draw = Choices.seeded(seed).stream("sides");
         int nodes = List.of(3, 3, 4, 5).get(draw.choose(4));
         List<Integer> shared =
@@ -65,17 +64,59 @@ class SharedVotersTest {
     void oneLeaderRemains(String algorithm, String safety) {
         IntStream.of(Seeds.of(100, 2_000))
                 .parallel()
-                .forEach(seed -> GeneratedRun.check(draw(algorithm, safety, seed)));
+                .forEach(seed -> GeneratedRun.check(drawReturn(algorithm, safety, seed)));
+    }
+
+    /** The highest node returns, and takes over from a node that all reach. Some of the others cannot hear it, or cannot answer. */
+    private static Scenario drawTakeover(String algorithm, String safety, long seed) {
+        Choices.Stream draw = Choices.seeded(seed).stream("takeover");
+        int nodes = 3 + draw.choose(3);
+        StringBuilder yaml = new StringBuilder("""
+                name: the preferred leader does not reach all nodes
+                system: election
+                seed: %s
+                until: 100s
+                cluster: { algorithm: %s, safety: %s, nodes: %s, preemption: { afterStable: %ss } }
+                network: { latency: { uniform: [1ms, %sms] } }
+                faults:
+                  - { at: 2s, crash: %s, for: 2s }
+                """.formatted(
+                        seed,
+                        algorithm,
+                        safety,
+                        nodes,
+                        1 + draw.choose(3),
+                        List.of(2, 10, 50).get(draw.choose(3)),
+                        nodes));
+        for (int cutOff = (nodes - 1) / 2; cutOff > 0; cutOff--) {
+            String link = List.of(cutOff + "--" + nodes, cutOff + "->" + nodes, nodes + "->" + cutOff)
+                    .get(draw.choose(3));
+            yaml.append("  - { at: 2s, cut: %s, silent: %s }\n".formatted(link, draw.choose(2) == 0));
+        }
+        return ScenarioYaml.read("takeover", yaml.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})
+    void preferredLeaderIsNotDeposedAgainAndAgain(String algorithm, String safety) {
+        IntStream.of(Seeds.of(15, 500))
+                .parallel()
+                .forEach(seed -> GeneratedRun.check(drawTakeover(algorithm, safety, seed)));
     }
 
     @ParameterizedTest
     @CsvSource({"bully", "ring"})
-    void leadersOfRelease09TakeTheVotersFromEachOtherWithoutEnd(String algorithm) {
-        assertThat(IntStream.rangeClosed(1, 100)
-                        .mapToObj(seed -> draw(algorithm, "tokens", seed))
-                        .map(each -> each.with(each.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true")))
-                        .anyMatch(each ->
-                                new ScenarioRun(each).run().firstFailure().startsWith("leader-changes-bounded")))
+    void bothGeneratorsFindEndlessChangesOfLeaderInRelease09(String algorithm) {
+        assertThat(findsEndlessChangesInRelease09(seed -> drawReturn(algorithm, "tokens", seed)))
                 .isTrue();
+        assertThat(findsEndlessChangesInRelease09(seed -> drawTakeover(algorithm, "tokens", seed)))
+                .isTrue();
+    }
+
+    private static boolean findsEndlessChangesInRelease09(IntFunction<Scenario> generator) {
+        return IntStream.rangeClosed(1, 100)
+                .mapToObj(generator)
+                .map(each -> each.with(each.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true")))
+                .anyMatch(each -> new ScenarioRun(each).run().firstFailure().startsWith("leader-changes-bounded"));
     }
 }
