@@ -147,7 +147,7 @@ final class ForceAloneCommand implements Callable<Integer> {
         if (node.votes().isUnusedReplacement()
                 && sales.filter(StoredSales::isEmpty).isPresent()) {
             throw new RefusedException(
-                    data + " has replaced a lost directory, but has never followed a leader and holds"
+                    data + " has replaced a lost directory, but its server has never followed a leader and holds"
                             + " no log entry, so it lacks all sales: choose a node that has them, or restore a backup"
                             + (StoredSales.hasDatabase(data)
                                     ? ""
