@@ -70,6 +70,7 @@
       <relocate from="@{from}" version="0.9.0-SNAPSHOT"/>
       <relocate-release from="@{from}" version="0.9.0"/>
       <relocate from="@{from}" version="0.10.0-SNAPSHOT"/>
+      <relocate-release from="@{from}" version="0.10.0"/>
       <!-- release/make adds each release and its SNAPSHOT here -->
     </sequential>
   </macrodef>
