@@ -46,9 +46,16 @@ public enum LegacyBehaviour {
             WAITS_FOR_SLOW_LAP,
             ACCEPTS_OUTDATED_NOMINATION));
 
-    /** Returns the behaviour of a recording, given whether its nodes stagger, and whether it is of a release up to 0.9. */
-    public static Set<LegacyBehaviour> ofRecording(boolean staggers, boolean predatesRelease010) {
+    /** What release 0.10 and all earlier ones did differently. */
+    private static final Set<LegacyBehaviour> UP_TO_0_10 = Set.of();
+
+    /** Returns the behaviour of a recording, given whether its nodes stagger, and which releases it predates. */
+    public static Set<LegacyBehaviour> ofRecording(
+            boolean staggers, boolean predatesRelease010, boolean predatesRelease011) {
         Set<LegacyBehaviour> all = EnumSet.noneOf(LegacyBehaviour.class);
+        if (predatesRelease011) {
+            all.addAll(UP_TO_0_10);
+        }
         if (!staggers) {
             all.addAll(NOMINATION_OF_0_5);
         }

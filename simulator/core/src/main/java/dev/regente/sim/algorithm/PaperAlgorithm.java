@@ -84,7 +84,8 @@ public record PaperAlgorithm(
             cluster = scenario.cluster()
                     .withSetting(LibrarySettings.LEGACY_CHECKS, null)
                     .withSetting(LibrarySettings.LEGACY_0_8, null)
-                    .withSetting(LibrarySettings.LEGACY_0_9, null);
+                    .withSetting(LibrarySettings.LEGACY_0_9, null)
+                    .withSetting(LibrarySettings.LEGACY_0_10, null);
             nodes = ring
                     ? cluster.ids().stream()
                             .filter(id -> !cluster.down().contains(id))

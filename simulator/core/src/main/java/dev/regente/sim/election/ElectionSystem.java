@@ -131,7 +131,10 @@ public final class ElectionSystem implements SystemUnderTest {
                     .withDriftPpm(scenario.times().driftPpm())
                     .withPreemption(preemption)
                     .withStagger(staggers)
-                    .withLegacy(LegacyBehaviour.ofRecording(staggers, LibrarySettings.predatesRelease010(cluster)));
+                    .withLegacy(LegacyBehaviour.ofRecording(
+                            staggers,
+                            LibrarySettings.predatesRelease010(cluster),
+                            LibrarySettings.predatesRelease011(cluster)));
         } catch (IllegalArgumentException e) {
             boolean mayBeAnExercise = !hasRegister && cluster.timeoutNanos() < 2 * cluster.heartbeatNanos();
             String hint = "; to run the textbook algorithm without heartbeats, set \"safety: classic\" and"

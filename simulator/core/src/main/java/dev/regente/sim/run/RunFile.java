@@ -19,7 +19,7 @@ import java.util.zip.CRC32;
  * line feed, and form these sections:
  *
  * <ul>
- * <li>{@code regente-run 8}: the version of the format
+ * <li>{@code regente-run 9}: the version of the format
  * <li>{@code regente}: optional; the version of the program that recorded the run
  * <li>{@code jdk}, {@code system}: the Java version that recorded the run, and the name of the simulated system
  * <li>{@code digest}, {@code fingerprint}: the SHA-256 of the scenario, and the hash of the whole run
@@ -50,6 +50,7 @@ import java.util.zip.CRC32;
  * <li>In formats 1 to 5, the setting {@code legacy-checks} applies.
  * <li>In formats 1 to 6, the setting {@code legacy-0-8} applies.
  * <li>In format 7, the setting {@code legacy-0-9} applies.
+ * <li>In format 8, the setting {@code legacy-0-10} applies.
  * </ul>
  *
  * @param violation the first violation as text; {@code none} if the run passed
@@ -70,7 +71,7 @@ public record RunFile(
     /** The text with which every {@code .run} file begins; the version of the format follows it. */
     public static final String NAME = "regente-run ";
 
-    private static final String NEWEST = NAME + "8";
+    private static final String NEWEST = NAME + "9";
     /** The message for a file that is not a recorded run. */
     public static final String NOT_A_RUN = "this is not a recorded run: the first line is not \"" + NEWEST + "\"";
 
@@ -199,6 +200,9 @@ public record RunFile(
      * from an earlier release stays the same when it is read and written again.
      */
     private int oldestSufficientFormat() {
+        if (!LibrarySettings.predatesRelease011(scenario.cluster())) {
+            return 9;
+        }
         if (!LibrarySettings.predatesRelease010(scenario.cluster())) {
             return 8;
         }
@@ -269,6 +273,9 @@ public record RunFile(
         if (format <= 5) {
             cluster = cluster.withSetting(LibrarySettings.LEGACY_CHECKS, value);
         }
+        if (format == 8) {
+            return scenario.with(cluster.withSetting(LibrarySettings.LEGACY_0_10, value));
+        }
         if (format == 7) {
             return scenario.with(cluster.withSetting(LibrarySettings.LEGACY_0_9, value));
         }
@@ -315,7 +322,7 @@ public record RunFile(
     public static RunFile parse(String given) {
         String text = given.replace("\r\n", "\n");
         String first = text.split("\n", 2)[0];
-        if (!first.matches(NAME + "[1-8]")) {
+        if (!first.matches(NAME + "[1-9]")) {
             throw new IllegalArgumentException(
                     first.startsWith(NAME)
                             ? "this run was recorded by another version of Regente, in the format \"" + first

@@ -20,8 +20,12 @@ public final class LibrarySettings {
     /** Like {@link #LEGACY_0_8}, for release 0.9. */
     public static final String LEGACY_0_9 = "legacy-0-9";
 
+    /** Like {@link #LEGACY_0_8}, for release 0.10. */
+    public static final String LEGACY_0_10 = "legacy-0-10";
+
     /** The names of all entries. */
-    public static final Set<String> NAMES = Set.of(SESSIONS, UNLIMITED_COPIES, LEGACY_CHECKS, LEGACY_0_8, LEGACY_0_9);
+    public static final Set<String> NAMES =
+            Set.of(SESSIONS, UNLIMITED_COPIES, LEGACY_CHECKS, LEGACY_0_8, LEGACY_0_9, LEGACY_0_10);
 
     private LibrarySettings() {}
 
@@ -42,6 +46,11 @@ public final class LibrarySettings {
     /** Returns whether kernels, faults and checks lack the corrections of release 0.10. */
     public static boolean predatesRelease010(Scenario.Cluster cluster) {
         return isOn(cluster, LEGACY_0_9) || isOn(cluster, LEGACY_0_8);
+    }
+
+    /** Returns whether kernels, faults and checks lack the corrections of release 0.11. */
+    public static boolean predatesRelease011(Scenario.Cluster cluster) {
+        return isOn(cluster, LEGACY_0_10) || predatesRelease010(cluster);
     }
 
     /** Returns the time after the last fault within which the library's nodes must agree on a leader. */

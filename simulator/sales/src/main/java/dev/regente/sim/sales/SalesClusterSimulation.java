@@ -111,7 +111,9 @@ abstract class SalesClusterSimulation implements Program, SystemRun {
                 .withTransferConsent(true)
                 .withStagger(scenario.cluster().staggers())
                 .withLegacy(LegacyBehaviour.ofRecording(
-                        scenario.cluster().staggers(), LibrarySettings.predatesRelease010(scenario.cluster())));
+                        scenario.cluster().staggers(),
+                        LibrarySettings.predatesRelease010(scenario.cluster()),
+                        LibrarySettings.predatesRelease011(scenario.cluster())));
         Application application = createApplication().savingNoticesIf(!world.hasFingerprint());
         if (applied.isEmpty() && backups.containsKey(node)) {
             application.advanceToSnapshot(backups.get(node));

@@ -43,7 +43,14 @@ class ReleasedRunsTest {
                 "0.9/lease-outlives-two-changes",
                 "0.9/notice-for-the-old-disk",
                 "0.9/restore-after-growth",
-                "0.9/restore-answers-before-members"
+                "0.9/restore-answers-before-members",
+                "0.10/deadline-of-a-healed-fault",
+                "0.10/hearsay",
+                "0.10/probe-of-a-non-voter",
+                "0.10/removal-of-the-leader",
+                "0.10/slow-preferred-leader",
+                "0.10/small-faults",
+                "0.10/transfer-to-stopped-follower"
             })
     void recordedRunReplays(String name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
