@@ -10,7 +10,6 @@ import dev.regente.election.protocol.ElectionMessage.Cannot;
 import dev.regente.election.protocol.ElectionMessage.Election;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.FailedNominees;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.PreVoteRound;
@@ -107,19 +106,8 @@ public final class BullyNominator implements Nominator {
             return;
         }
         unanswered.addAll(higher);
-        node.startTimer(ANSWER, computeAnswerTimeoutNanos());
+        node.startTimer(ANSWER, node.deadlines().higherNodeTimeoutNanos());
         higher.forEach(each -> node.send(each, new Election(preVote.number())));
-    }
-
-    /**
-     * Returns how long to wait for an {@link Alive} answer (OK) from the higher nodes. On slow links the time is
-     * doubled, because a higher node first holds its own pre-vote, which takes another round trip. If this node gave up
-     * earlier and campaigned, both nodes would ask for the same term, and could defeat each other again and again.
-     */
-    private long computeAnswerTimeoutNanos() {
-        boolean allowsForPreVote =
-                node.deadlines().isSlow() && !node.settings().has(LegacyBehaviour.SHORT_ANSWER_TIMEOUT);
-        return (allowsForPreVote ? 2 : 1) * node.deadlines().answerTimeoutNanos();
     }
 
     private void startCampaign() {
@@ -209,7 +197,7 @@ public final class BullyNominator implements Nominator {
 
     /** One late answer may be chance. But if the answers are always late, the two nodes keep splitting the vote. */
     private void handleLateAlive(NodeId higher) {
-        if (failedNominees.hasFailedRepeatedly(higher) && !node.settings().has(LegacyBehaviour.IGNORES_LATE_OK)) {
+        if (failedNominees.isRepeatedlyLate(higher)) {
             confirmation.onRepeatedLateAnswer(preVote.number());
         }
     }

@@ -26,6 +26,7 @@ public final class Deadlines {
     private static final int MAX_OVERTAKEN = 3;
 
     private final long timeoutNanos;
+    private final boolean allowsForPreVote;
 
     private boolean isSlow;
     /** The newest round of pre-votes that was given up; 0 if none was. */
@@ -44,8 +45,9 @@ public final class Deadlines {
      */
     private final TreeSet<NodeId> saidNo = new TreeSet<>();
 
-    Deadlines(long timeoutNanos) {
-        this.timeoutNanos = timeoutNanos;
+    Deadlines(ElectionSettings settings) {
+        this.timeoutNanos = settings.timeoutNanos();
+        this.allowsForPreVote = !settings.has(LegacyBehaviour.SHORT_ANSWER_TIMEOUT);
     }
 
     /** Returns whether the long deadlines apply. */
@@ -56,6 +58,15 @@ public final class Deadlines {
     /** Returns how long to wait for an answer that needs one round trip. */
     public long answerTimeoutNanos() {
         return isSlow ? timeoutNanos : timeoutNanos / 2;
+    }
+
+    /**
+     * Returns how long Bully waits for the answers of the higher nodes. On slow links the time is doubled, because a
+     * higher node first holds its own pre-vote, which takes another round trip. If this node gave up earlier and
+     * campaigned, both nodes would ask for the same term, and could defeat each other again and again.
+     */
+    public long higherNodeTimeoutNanos() {
+        return (isSlow && allowsForPreVote ? 2 : 1) * answerTimeoutNanos();
     }
 
     /** Returns how long a campaign may take: a disk write on this node, a round trip, and a write at the voters. */

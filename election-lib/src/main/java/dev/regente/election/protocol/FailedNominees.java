@@ -27,10 +27,12 @@ public final class FailedNominees {
         return entry != null && localNode.now() - entry.untilNanos() < 0;
     }
 
-    /** Returns whether the given node has failed more than once since there was a leader. */
-    public boolean hasFailedRepeatedly(NodeId node) {
+    /** Returns whether a node whose answer is late has failed more than once since there was a leader. */
+    public boolean isRepeatedlyLate(NodeId node) {
         SkipPeriod entry = nodes.get(node);
-        return entry != null && entry.forNanos() > localNode.settings().timeoutNanos();
+        return entry != null
+                && entry.forNanos() > localNode.settings().timeoutNanos()
+                && !localNode.settings().has(LegacyBehaviour.IGNORES_LATE_OK);
     }
 
     /** Records a failure of the given node. After its first failure, the node is skipped for one timeout. */

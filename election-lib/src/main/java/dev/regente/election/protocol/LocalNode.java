@@ -54,7 +54,7 @@ public final class LocalNode {
         this.removed.addAll(removed);
         this.roster = settings.roster();
         this.quorum = roster.quorum();
-        this.deadlines = new Deadlines(settings.timeoutNanos());
+        this.deadlines = new Deadlines(settings);
         updatePeerLists();
     }
 

@@ -2,6 +2,7 @@ package dev.regente.election.ring;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
+import dev.regente.election.protocol.ElectionMessage.Nominated;
 import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator.Confirmation;
@@ -116,6 +117,17 @@ final class LapTimeout {
      */
     boolean hasVotedSinceLapSent() {
         return turn > 0 && confirmation.ownPreVoteAnswer().promisedTerm() > promisedTerm;
+    }
+
+    /**
+     * Returns whether this nomination of a lower-ranked node is outdated, because this node has since voted in a higher
+     * term than the lap found. On slow links the nominee's campaign is long over when the lap arrives. Without this
+     * check, all nodes would wait for each other after a split vote.
+     */
+    boolean isNominationOutdated(Nominated lap) {
+        return !node.settings().has(LegacyBehaviour.ACCEPTS_OUTDATED_NOMINATION)
+                && node.roster().outranks(node.self(), lap.nominee())
+                && confirmation.ownPreVoteAnswer().promisedTerm() > lap.aboveTerm();
     }
 
     /**

@@ -13,7 +13,6 @@ import dev.regente.election.protocol.ElectionMessage.Nominate;
 import dev.regente.election.protocol.ElectionMessage.Nominated;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.FailedNominees;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.PreVoteRound;
@@ -368,7 +367,7 @@ public final class RingNominator implements Nominator {
                 ? node.roster().outranks(lap.nominee(), node.self())
                 : !confirmation.isCampaigning();
         if (canFollow
-                && !isNominationOutdated(lap)
+                && !lateLap.isNominationOutdated(lap)
                 && confirmation.maySeekLeader()
                 && confirmation.whyIneligible() == null
                 && !failedNominees.isSkipped(lap.nominee())) {
@@ -376,17 +375,6 @@ public final class RingNominator implements Nominator {
             confirmation.withdraw();
             waitForNominee(lap.nominee(), clampWait(lap.withinNanos()));
         }
-    }
-
-    /**
-     * Returns whether this nomination of a lower-ranked node is outdated, because this node has since voted in a higher
-     * term than the lap found. On slow links the nominee's campaign is long over when the lap arrives. Without this
-     * check, all nodes would wait for each other after a split vote.
-     */
-    private boolean isNominationOutdated(Nominated lap) {
-        return !node.settings().has(LegacyBehaviour.ACCEPTS_OUTDATED_NOMINATION)
-                && node.roster().outranks(node.self(), lap.nominee())
-                && confirmation.ownPreVoteAnswer().promisedTerm() > lap.aboveTerm();
     }
 
     /** Handles the nomination of this node: campaigns, or declines. */

@@ -1,6 +1,6 @@
 package dev.regente.sim.core;
 
-import dev.regente.election.kernel.Event;
+import dev.regente.election.recording.TraceEventFields;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -60,24 +60,7 @@ public final class Trace implements Checker {
             String dropped = o.detail().isEmpty() ? "" : " (" + o.detail() + ")";
             return o.from() + " " + content(o.messageType(), o.message()) + dropped;
         }
-        return describe(o.event(), o.detail());
-    }
-
-    private static String describe(Event<?> event, String otherwise) {
-        if (event instanceof Event.TimerFired<?> timer) {
-            return timer.timer();
-        } else if (event instanceof Event.Durable<?> durable) {
-            return "#" + durable.ticket();
-        } else if (event instanceof Event.PersistFailed<?> failed) {
-            return "#" + failed.ticket();
-        } else if (event instanceof Event.LinkUp<?> link) {
-            return link.peer().toString();
-        } else if (event instanceof Event.LinkDown<?> link) {
-            return link.peer().toString();
-        } else if (event instanceof Event.Asked<?> asked) {
-            return asked.ask().toString();
-        }
-        return otherwise;
+        return TraceEventFields.describeSubject(o.event(), o.detail());
     }
 
     /**
