@@ -11,6 +11,29 @@ public sealed interface Event<M> {
     void dispatch(Handler<M> handler, Host<M> host);
 
     /**
+     * Describes what an event concerns: a timer, a disk write, a peer or a request. Returns {@code otherwise} for all
+     * other events.
+     *
+     * @hidden only the traces of nodes and of the simulator use it
+     */
+    static String describeSubject(Event<?> event, String otherwise) {
+        if (event instanceof TimerFired<?> timer) {
+            return timer.timer();
+        } else if (event instanceof Durable<?> durable) {
+            return "#" + durable.ticket();
+        } else if (event instanceof PersistFailed<?> failed) {
+            return "#" + failed.ticket();
+        } else if (event instanceof LinkUp<?> link) {
+            return link.peer().toString();
+        } else if (event instanceof LinkDown<?> link) {
+            return link.peer().toString();
+        } else if (event instanceof Asked<?> asked) {
+            return asked.ask().toString();
+        }
+        return otherwise;
+    }
+
+    /**
      * The process has started or restarted. This is always its first event.
      *
      * @param restored the records that earlier processes made durable; empty in a new data directory

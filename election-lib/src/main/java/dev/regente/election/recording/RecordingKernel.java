@@ -91,7 +91,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
         leadUntilNanos = NO_END;
         line.with("event", events).with("at", realHost.now() - startNanos).with("node", subject.node());
         line.with("kind", KINDS.get(event.getClass())).with("part", subject.part());
-        String what = TraceEventFields.describeSubject(event, "");
+        String what = Event.describeSubject(event, "");
         if (!what.isEmpty()) {
             line.with("what", what);
         }

@@ -1,6 +1,5 @@
 package dev.regente.election.recording;
 
-import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
@@ -14,27 +13,6 @@ import java.util.Map;
  */
 public final class TraceEventFields {
     private TraceEventFields() {}
-
-    /**
-     * Describes what an event concerns: a timer, a disk write, a peer or a request. Returns {@code otherwise} for all
-     * other events.
-     */
-    public static String describeSubject(Event<?> event, String otherwise) {
-        if (event instanceof Event.TimerFired<?> timer) {
-            return timer.timer();
-        } else if (event instanceof Event.Durable<?> durable) {
-            return "#" + durable.ticket();
-        } else if (event instanceof Event.PersistFailed<?> failed) {
-            return "#" + failed.ticket();
-        } else if (event instanceof Event.LinkUp<?> link) {
-            return link.peer().toString();
-        } else if (event instanceof Event.LinkDown<?> link) {
-            return link.peer().toString();
-        } else if (event instanceof Event.Asked<?> asked) {
-            return asked.ask().toString();
-        }
-        return otherwise;
-    }
 
     /** Adds to {@code event} a record that the kernel has asked to write to disk. */
     public static void addWrite(JsonLine event, String store, long ticket, Value record) {

@@ -1,6 +1,6 @@
 package dev.regente.sim.core;
 
-import dev.regente.election.recording.TraceEventFields;
+import dev.regente.election.kernel.Event;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class Trace implements Checker {
             String dropped = o.detail().isEmpty() ? "" : " (" + o.detail() + ")";
             return o.from() + " " + content(o.messageType(), o.message()) + dropped;
         }
-        return TraceEventFields.describeSubject(o.event(), o.detail());
+        return Event.describeSubject(o.event(), o.detail());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.regente.sim.trace;
 
+import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
@@ -208,7 +209,7 @@ public final class RunTraceWriter implements Checker {
 
     private JsonLine toJson(Occurrence o, World world) {
         NodeId node = o.node();
-        String what = TraceEventFields.describeSubject(o.event(), o.detail());
+        String what = Event.describeSubject(o.event(), o.detail());
         JsonLine event =
                 fields.createEvent(o.index(), o.atNanos(), node, o.kind().word(), o.part(), what, o.cause());
         if (o.message() != null) {

@@ -112,7 +112,7 @@ public final class CounterexampleTraceConverter {
                     case "crashed" -> turn.words().replaceFirst("^" + name, "");
                     default -> "";
                 };
-        String what = TraceEventFields.describeSubject(step.event(), otherwise);
+        String what = Event.describeSubject(step.event(), otherwise);
         Counterexample.NumberedMessage message = turn.received();
         int cause = causes.getOrDefault(message == null ? node + what : message.number(), -1);
         boolean handled = step.event() != null;
