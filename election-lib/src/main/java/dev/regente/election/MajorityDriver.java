@@ -300,9 +300,15 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
 
     @Override
     public Optional<String> describeTimingProblem() {
-        return roster().votes(config.self())
+        Optional<String> problem = roster().votes(config.self())
                 ? loop().describeTimingProblem(config.createSettings(), roster())
                 : Optional.empty();
+        if (!kernel.waitsForFasterDisk(NanoClock.nanos())) {
+            return problem;
+        }
+        return Optional.of("its disk is too slow to win an election, so this preferred leader does not ask for the"
+                + " leadership until a write takes less than three quarters of the timeout"
+                + problem.map(text -> "; " + text).orElse(""));
     }
 
     @Override
@@ -351,6 +357,8 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
         super.onNotice(notice, nanos);
         if (notice instanceof ElectionNotice.ChangeEnded it && memberService != null) {
             memberService.onChangeEnded(it.refused());
+        } else if (notice instanceof ElectionNotice.Elected && memberService != null) {
+            memberService.onElected(nanos);
         } else if (notice instanceof ElectionNotice.MembersChanged it) {
             onMembersChanged(it);
         }

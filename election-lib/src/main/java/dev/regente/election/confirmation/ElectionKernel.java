@@ -22,6 +22,7 @@ import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.Stagger;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -229,6 +230,19 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     /** Returns why this node may not be a candidate, or null if it may. */
     public String whyIneligible() {
         return eligibility.whyIneligible();
+    }
+
+    /** Returns whether this node is preferred to its leader, but does not ask because its disk is too slow to win. */
+    public boolean waitsForFasterDisk(long nowNanos) {
+        return roles.takeover.waitsForFasterDisk(nowNanos) && whyIneligible() == null;
+    }
+
+    /**
+     * Returns the followers to which this leader could transfer the leadership, if each of them has lately failed to
+     * win after a transfer; otherwise none. The values are the times of their last failures.
+     */
+    public Map<NodeId, Long> findFailedSuccessors(long nowNanos) {
+        return transfers.findFailedSuccessors(nowNanos);
     }
 
     /**

@@ -2,8 +2,10 @@ package dev.regente.election.confirmation;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.PreemptionPolicy;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -15,9 +17,13 @@ import java.util.TreeMap;
  * that a node leads for less than half the hold-down, its wait is doubled, up to sixteen times the hold-down. The wait
  * is halved again after each longer leadership, and whenever sixteen times the current wait has passed without another
  * short leadership.
+ *
+ * <p>Each transfer that the successor fails to win doubles its wait too, up to 256 times the hold-down. These doublings
+ * expire in the same way, and end as soon as that node leads.
  */
 final class FlapDamping {
     private static final int MAX_DOUBLINGS = 4;
+    private static final int MAX_DOUBLINGS_WITH_FAILURES = 8;
     private static final int CALM_WAITS = 16;
     private static final int DEFAULT_HOLD_DOWN_TIMEOUTS = 4;
 
@@ -31,12 +37,30 @@ final class FlapDamping {
     private long leadStartNanos;
     private long lastHeardNanos;
 
+    /** For each node, the transfers that it has failed to win since it last led. */
+    private final TreeMap<NodeId, WaitPenalty> failedTransfers = new TreeMap<>();
+    /** The successor of the last transfer, until some node leads; otherwise null. */
+    private NodeId successor;
+
     FlapDamping(LocalNode node) {
         this.node = node;
     }
 
+    /** Records a transfer. It has failed if the next active leader is another node than {@code target}. */
+    void recordTransferTo(NodeId target) {
+        if (!node.settings().has(LegacyBehaviour.FORGETS_FAILED_TRANSFERS)) {
+            successor = target;
+        }
+    }
+
     /** Records the active leader, which may be this node. A renewed term counts as the same leadership. */
     void recordLeader(NodeId activeLeader) {
+        if (successor != null) {
+            int failures = Math.min(MAX_DOUBLINGS_WITH_FAILURES, countFailedTransfers(successor, node.now()) + 1);
+            failedTransfers.put(successor, new WaitPenalty(failures, node.now()));
+            successor = null;
+        }
+        failedTransfers.remove(activeLeader);
         if (!activeLeader.equals(leader)) {
             recordLeadershipEnd();
             leader = activeLeader;
@@ -53,23 +77,49 @@ final class FlapDamping {
         if (leader == null || leader.equals(node.self())) {
             return;
         }
-        int before = countDoublings(leader);
+        int before = countShortLeaderships(leader);
         int after = lastHeardNanos - leadStartNanos < holdDownNanos() / 2
                 ? Math.min(MAX_DOUBLINGS, before + 1)
                 : Math.max(0, before - 1);
         history.put(leader, new WaitPenalty(after, node.now()));
     }
 
-    /** Returns how many times the wait of a node is doubled now, after subtracting the doublings that have expired. */
-    private int countDoublings(NodeId id) {
-        WaitPenalty seen = history.getOrDefault(id, new WaitPenalty(0, 0));
+    private int countShortLeaderships(NodeId id) {
+        return countDoublings(history.get(id), holdDownNanos(), node.now());
+    }
+
+    /** Returns how many transfers a node has failed to win since it last led, without those that have expired. */
+    int countFailedTransfers(NodeId id, long nowNanos) {
+        return countDoublings(failedTransfers.get(id), holdDownAfterFailureNanos(), nowNanos);
+    }
+
+    /** Returns the time at which the last transfer to a node failed. Some transfer to it must have failed. */
+    long lastFailureNanos(NodeId id) {
+        return failedTransfers.get(id).sinceNanos();
+    }
+
+    /** Returns the doublings of a penalty, which may be null, after subtracting those that have expired. */
+    private static int countDoublings(WaitPenalty seen, long holdDownNanos, long nowNanos) {
+        if (seen == null) {
+            return 0;
+        }
         int remaining = seen.doublings();
-        long calmNanos = node.now() - seen.sinceNanos();
-        while (remaining > 0 && calmNanos >= CALM_WAITS * (holdDownNanos() << remaining)) {
-            calmNanos -= CALM_WAITS * (holdDownNanos() << remaining);
+        long calmNanos = nowNanos - seen.sinceNanos();
+        while (remaining > 0 && calmNanos >= CALM_WAITS * doubleWait(holdDownNanos, remaining)) {
+            calmNanos -= CALM_WAITS * doubleWait(holdDownNanos, remaining);
             remaining--;
         }
         return remaining;
+    }
+
+    /** Doubles a wait, but only so far that {@code CALM_WAITS} times the result does not overflow. */
+    private static long doubleWait(long nanos, int doublings) {
+        return Math.min(nanos, (Long.MAX_VALUE / CALM_WAITS) >> doublings) << doublings;
+    }
+
+    /** Returns the hold-down, but at least one timeout, because doubling a tiny hold-down would delay nothing. */
+    private long holdDownAfterFailureNanos() {
+        return Math.max(holdDownNanos(), node.settings().timeoutNanos());
     }
 
     /** Returns how long a node must have followed before it may ask for the leadership, by this node's policy. */
@@ -88,9 +138,12 @@ final class FlapDamping {
      * @param ledNanos how long this node has led
      */
     long remainingWaitNanos(NodeId candidate, long followedNanos, long ledNanos) {
+        int failures = countFailedTransfers(candidate, node.now());
+        int doublings = Math.min(MAX_DOUBLINGS_WITH_FAILURES, failures + countShortLeaderships(candidate));
+        long waitNanos = doubleWait(failures > 0 ? holdDownAfterFailureNanos() : holdDownNanos(), doublings);
         // Require only nine tenths of the wait, because the other node has its own clock and starts counting when it
         // receives a heartbeat, which is before its answer arrives here.
-        long requiredNanos = (holdDownNanos() << countDoublings(candidate)) / 10 * 9;
+        long requiredNanos = waitNanos / 10 * 9;
         return Math.max(0, Math.max(requiredNanos - followedNanos, holdDownNanos() / 2 - ledNanos));
     }
 
@@ -99,10 +152,20 @@ final class FlapDamping {
         leader = state.node("leader", leader);
         leadStartNanos = state.number("firstNanos", leadStartNanos);
         lastHeardNanos = state.number("lastNanos", lastHeardNanos);
+        saveOrRestorePenalties(state, "past", history);
+        successor = state.optional("successor", successor != null) ? state.node("successor", successor) : null;
+        if (state.optional("failed", !failedTransfers.isEmpty())) {
+            saveOrRestorePenalties(state, "failed", failedTransfers);
+        } else {
+            failedTransfers.clear();
+        }
+    }
+
+    private static void saveOrRestorePenalties(StateFields state, String name, Map<NodeId, WaitPenalty> penalties) {
         state.byNode(
-                "past",
-                "past",
-                history,
+                name,
+                name,
+                penalties,
                 (rec, it) -> rec.with("doublings", it.doublings()).with("sinceNanos", it.sinceNanos()),
                 rec -> new WaitPenalty(rec.integer("doublings"), rec.num("sinceNanos")));
     }

@@ -16,6 +16,8 @@ import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -54,10 +56,9 @@ final class LeadershipTransfers {
 
     /** Handles a higher-ranked node's request for the leadership: declines the request, or begins the transfer. */
     void handleTransferRequest(NodeId from, int boot, HandOffRequest request) {
-        String why = findRefusalReason(from, request.term());
+        String why = findRefusalReason(from, request.term(), node.now());
         if (why == null && node.enforces(Rule.DAMPED_RETURN)) {
-            long wait = roles.damping.remainingWaitNanos(
-                    from, leader.timeAsFollowerNanos(from), leader.timeAsLeaderNanos());
+            long wait = remainingWaitNanos(from);
             why = wait > 0 ? "held-down for " + LocalNode.toMillis(wait) + " ms more" : null;
         }
         if (why != null) {
@@ -68,15 +69,36 @@ final class LeadershipTransfers {
         }
     }
 
+    private long remainingWaitNanos(NodeId target) {
+        return roles.damping.remainingWaitNanos(target, leader.timeAsFollowerNanos(target), leader.timeAsLeaderNanos());
+    }
+
     /**
-     * Transfers the leadership to the highest-ranked eligible follower, if there is one. Does nothing while another
-     * transfer is waiting for the application's consent.
+     * Transfers the leadership to the best follower, if there is one. Does nothing while another transfer is waiting
+     * for the application's consent, or while that follower must wait because it has failed to win.
      */
     void offerToBestFollower() {
         NodeId target = findBestFollower();
-        if (target != null) {
+        if (target != null && (countFailures(target) == 0 || remainingWaitNanos(target) == 0)) {
             requestConsentOrHandOff(target);
         }
+    }
+
+    /** See {@link ElectionKernel#findFailedSuccessors}. */
+    Map<NodeId, Long> findFailedSuccessors(long nowNanos) {
+        Map<NodeId, Long> failed = new TreeMap<>();
+        for (NodeId each : node.otherVoters()) {
+            if (findRefusalReason(each, leader.token(), nowNanos) == null) {
+                if (roles.damping.countFailedTransfers(each, nowNanos) == 0) {
+                    return Map.of();
+                }
+                failed.put(each, roles.damping.lastFailureNanos(each));
+            }
+        }
+        // Just after its election, the leader has not heard from all of its followers yet.
+        boolean hasHeardAll = failed.values().stream()
+                .allMatch(nanos -> nowNanos - nanos >= node.settings().timeoutNanos());
+        return hasHeardAll ? failed : Map.of();
     }
 
     private void requestConsentOrHandOff(NodeId target) {
@@ -90,7 +112,7 @@ final class LeadershipTransfers {
     }
 
     /** Returns why the leadership of {@code term} cannot be transferred to {@code target} now, or null if it can. */
-    private String findRefusalReason(NodeId target, long term) {
+    private String findRefusalReason(NodeId target, long term, long nowNanos) {
         if (!leader.holdsToken()) {
             return "does-not-lead";
         }
@@ -110,7 +132,9 @@ final class LeadershipTransfers {
         if (role != Roster.Role.VOTER) {
             return "may-not-lead: " + role.name().toLowerCase(Locale.ROOT);
         }
-        if (!leader.hasRecentAck(target)) {
+        boolean isConnected = node.connectedPeers().contains(target)
+                || node.settings().has(LegacyBehaviour.TRANSFERS_WITHOUT_CONNECTION);
+        if (!leader.hasRecentAck(target, nowNanos) || !isConnected) {
             return "not-heard-lately";
         }
         if (!roles.members.isStoredBy(target)) {
@@ -130,13 +154,13 @@ final class LeadershipTransfers {
 
     /**
      * Performs a transfer that the application has requested or allowed. The target is {@code requested}, or the
-     * highest-ranked eligible follower if {@code requested} is null.
+     * best follower if {@code requested} is null.
      */
     void handOffOnRequest(NodeId requested) {
         leader.setHandOffTarget(null);
         NodeId target = requested != null ? requested : findBestFollower();
         String why = target != null
-                ? findRefusalReason(target, leader.token())
+                ? findRefusalReason(target, leader.token(), node.now())
                 : leader.holdsToken() ? "nobody-to-hand-over-to" : "does-not-lead";
         if (why != null) {
             node.explain("keeps-the-lead", "reason", why);
@@ -161,7 +185,7 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Gives up the leadership because this node closes. The highest-ranked eligible follower is told before the other
+     * Gives up the leadership because this node closes. The best follower is told before the other
      * nodes, so that it can campaign at once, without a pre-vote.
      */
     void resignOnClose() {
@@ -176,15 +200,25 @@ final class LeadershipTransfers {
         }
     }
 
+    private int countFailures(NodeId follower) {
+        return roles.damping.countFailedTransfers(follower, node.now());
+    }
+
+    /** Returns the possible successor with the fewest failed transfers, and then the highest rank; null if none. */
     private NodeId findBestFollower() {
         NodeId best = null;
         for (NodeId each : node.otherVoters()) {
-            if (findRefusalReason(each, leader.token()) == null
-                    && (best == null || node.roster().outranks(each, best))) {
+            if (findRefusalReason(each, leader.token(), node.now()) == null
+                    && (best == null || isBetterSuccessor(each, best))) {
                 best = each;
             }
         }
         return best;
+    }
+
+    private boolean isBetterSuccessor(NodeId one, NodeId other) {
+        int moreFailures = countFailures(one) - countFailures(other);
+        return moreFailures == 0 ? node.roster().outranks(one, other) : moreFailures < 0;
     }
 
     private void handOff(NodeId target) {
@@ -208,6 +242,7 @@ final class LeadershipTransfers {
     private Heir sendHandOff(long term, NodeId successor) {
         long nextTerm = Math.max(roles.candidate.highestTerm(), voter.promisedTerm()) + 1;
         Heir heir = new Heir(successor, peers.newestBootNumber(successor), nextTerm);
+        roles.damping.recordTransferTo(successor);
         node.send(successor, new HandOff(term, nextTerm));
         for (NodeId each : node.roster().ids()) {
             if (!each.equals(node.self()) && !each.equals(successor)) {
@@ -246,7 +281,11 @@ final class LeadershipTransfers {
     void handleResigned(NodeId from, Resigned resigned) {
         Release release = new Release(from, resigned.term());
         Heir heir = resigned.heir();
-        if (heir != null && roles.follower.isFollowing(from, resigned.term()) && isConnected(heir)) {
+        boolean isTransfer = heir != null && roles.follower.isFollowing(from, resigned.term());
+        if (isTransfer) {
+            roles.damping.recordTransferTo(heir.node());
+        }
+        if (isTransfer && isConnected(heir)) {
             roles.handleVote(heir.node(), heir.boot(), new Vote(heir.term(), release));
         } else {
             voter.applyRelease(release);

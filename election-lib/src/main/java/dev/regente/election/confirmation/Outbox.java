@@ -52,6 +52,7 @@ final class Outbox {
     private record WaitingFollowUp(long ticket, FollowUp next) {}
 
     private final LocalNode node;
+    final DiskSpeed speed;
 
     private long lastTicket;
     private long durableTicket;
@@ -64,13 +65,25 @@ final class Outbox {
 
     Outbox(LocalNode node) {
         this.node = node;
+        this.speed = new DiskSpeed(node);
     }
 
     /** Writes the record, and performs {@code next} when the write is durable. Returns the ticket of the write. */
     long write(TermRecord record, FollowUp next) {
         lastTicket = node.host().persist(TermRecord.STORE, record.toValue());
+        speed.onWrite(lastTicket);
         waiting.add(new WaitingFollowUp(lastTicket, next));
         return lastTicket;
+    }
+
+    /**
+     * Writes the unchanged record again to time the disk, unless a write is under way. No message waits for this write,
+     * because the leader may need this node's acknowledgements for its majority.
+     */
+    void writeForTiming(TermRecord record) {
+        if (!speed.isTiming() && isDurable(lastTicket)) {
+            speed.onWrite(node.host().persist(TermRecord.STORE, record.toValue()));
+        }
     }
 
     /** Sends a message now, or as soon as all earlier writes are durable. */
@@ -102,6 +115,7 @@ final class Outbox {
      */
     List<FollowUp> onDurable(long ticket) {
         durableTicket = Math.max(durableTicket, ticket);
+        speed.onDurable(ticket);
         List<FollowUp> steps = new ArrayList<>();
         while (!waiting.isEmpty() && waiting.get(0).ticket() <= ticket) {
             FollowUp next = waiting.remove(0).next();
@@ -128,6 +142,7 @@ final class Outbox {
         lastTicket = state.number("lastTicket", lastTicket);
         durableTicket = state.number("durableTicket", durableTicket);
         state.items("waiting", waiting, Outbox::toValue, Outbox::fromValue);
+        speed.saveOrRestoreFields(state);
         if (!state.saving()) {
             ready.clear();
         }

@@ -4,6 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.TreeMap;
@@ -48,8 +49,11 @@ final class PreVotes {
 
     /** Answers a pre-vote. If the answer is no, remembers the sender for {@link #sendDelayedYes}. */
     void answer(NodeId from, int boot, PreCheck preVote, boolean wouldAgree) {
-        // A negative round marks a probe, which only tests the connection, so any answer will do.
+        // A negative round marks a probe. Its sender takes any answer as a sign that this node could vote for it.
         boolean probe = preVote.round() < 0;
+        if (probe && !mayGrant() && !node.settings().has(LegacyBehaviour.ANSWERS_PROBES_WITHOUT_VOTE)) {
+            return;
+        }
         if (!wouldAgree && !probe) {
             refused.put(from, new RefusedPreVote(boot, preVote.round()));
             NodeId known = leader.isSendingHeartbeats() ? node.self() : follower.knownLeader();

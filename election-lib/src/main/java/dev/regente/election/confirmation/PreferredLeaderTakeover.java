@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * against an active leader. It asks only if all of these hold:
  *
  * <ul>
- *   <li>It is eligible to lead.
+ *   <li>It is eligible to lead, and its disk is {@linkplain DiskSpeed fast enough} to win.
  *   <li>It has been a follower for a configured time, the <i>hold-down</i>.
  *   <li>During that time, a majority that includes the leader has answered its <i>probes</i>: pre-votes that only test
  *       the links.
@@ -27,6 +27,7 @@ final class PreferredLeaderTakeover {
     static final String PROBE = "PROBE";
 
     private final LocalNode node;
+    private final Voter voter;
     private final Follower follower;
 
     private long probeNumber;
@@ -37,8 +38,9 @@ final class PreferredLeaderTakeover {
      */
     private boolean requestDue;
 
-    PreferredLeaderTakeover(LocalNode node, Follower follower) {
+    PreferredLeaderTakeover(LocalNode node, Voter voter, Follower follower) {
         this.node = node;
+        this.voter = voter;
         this.follower = follower;
     }
 
@@ -50,10 +52,17 @@ final class PreferredLeaderTakeover {
                 && node.roster().outranks(node.self(), follower.leader());
     }
 
+    /** Returns whether this node is preferred to its leader, but does not ask because its disk is too slow. */
+    boolean waitsForFasterDisk(long nowNanos) {
+        return outranksLeader() && voter.hasSlowDisk(nowNanos);
+    }
+
     /** Starts the hold-down anew, if this node outranks the leader that it follows. */
     void restart() {
         stop();
         if (outranksLeader()) {
+            // One slow write, as during the start of the process, must not cost a second hold-down.
+            voter.retimeSlowDisk();
             startHoldDown();
             sendProbe();
         }
@@ -101,13 +110,20 @@ final class PreferredLeaderTakeover {
             node.startTimer(HOLD_DOWN, node.settings().timeoutNanos());
             return;
         }
+        if (voter.hasSlowDisk(node.now())) {
+            node.explain("does-not-ask-for-the-lead", "reason", "slow-disk");
+            requestDue = false;
+            voter.retimeSlowDisk();
+            retryLater();
+            return;
+        }
         requestDue = true;
         sendProbe();
     }
 
     /**
      * Handles an answer to a probe; returns false if the message answers a normal pre-vote. Any answer, yes or no,
-     * proves links in both directions.
+     * proves links in both directions to a node that may vote.
      */
     boolean handleProbeAnswer(NodeId from, PreCheckAnswer answer) {
         if (answer.round() >= 0) {
@@ -139,7 +155,7 @@ final class PreferredLeaderTakeover {
         sendProbe();
     }
 
-    /** Schedules the next request, for the case that the leader declines or does not answer. */
+    /** Schedules the next request, for the case that this one is declined, unanswered or not sent. */
     void retryLater() {
         if (outranksLeader()) {
             long wait = Math.max(

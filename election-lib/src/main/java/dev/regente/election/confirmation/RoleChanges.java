@@ -68,7 +68,7 @@ final class RoleChanges implements Nominator.Confirmation {
         this.members =
                 new Reconfiguration(node, voter, peers, leader, eligibility::requestGreeting, this::onDiskReplaced);
         this.preVotes = new PreVotes(node, voter, follower, leader, eligibility);
-        this.takeover = new PreferredLeaderTakeover(node, follower);
+        this.takeover = new PreferredLeaderTakeover(node, voter, follower);
         this.damping = new FlapDamping(node);
         this.stagger = new Stagger(this);
         this.nominator = algorithm.apply(this);

@@ -80,6 +80,18 @@ final class Voter {
         return writeFailed;
     }
 
+    /** Returns whether the disk is too slow for this node to win after a transfer; see {@link DiskSpeed}. */
+    boolean hasSlowDisk(long nowNanos) {
+        return outbox.speed.isSlow(nowNanos);
+    }
+
+    /** Times one more write of a slow disk. A follower writes nothing else, so it would never see the disk recover. */
+    void retimeSlowDisk() {
+        if (hasSlowDisk(node.now()) && !writeFailed) {
+            outbox.writeForTiming(record);
+        }
+    }
+
     void stopVoting() {
         writeFailed = true;
         outbox.clear();

@@ -220,6 +220,7 @@ final class ExplanationSentences {
             case "observer" -> "it is an observer";
             case "stepped-down" -> "it has stepped down for a while";
             case "storage-failed" -> "it cannot write to its disk";
+            case "slow-disk" -> "its disk is too slow to win an election";
             case "deadline" -> "too few votes arrived in time";
             case "does-not-lead", "does-not-lead-that-term" -> "the node that was asked is not the leader";
             case "nobody-to-hand-over-to" -> "no other node can take over";

@@ -2,6 +2,7 @@ package dev.regente.election.members;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.tcp.Mesh;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,10 @@ public sealed interface MemberAnswer {
     }
 
     /** The request will not be carried out. */
-    record Refused(String reason) implements MemberAnswer {}
+    record Refused(String reason) implements MemberAnswer {
+        /** The prefix of the reason if the leader cannot be removed, because no follower has won after a transfer. */
+        static final String NO_SUCCESSOR = "no follower can take over: ";
+    }
 
     /** Another node is the leader; the client must send its request to that node. */
     record Redirect(NodeId leader, String address) implements MemberAnswer {}
@@ -60,5 +64,10 @@ public sealed interface MemberAnswer {
          * outdated.
          */
         static final String STALE = "answers, but its disk is stale";
+
+        /** Returns whether the answering node is connected to this member. */
+        boolean isConnected() {
+            return state.startsWith(Mesh.CONNECTED) || state.startsWith(LEADS + Mesh.CONNECTED);
+        }
     }
 }

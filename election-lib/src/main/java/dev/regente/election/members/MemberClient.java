@@ -157,6 +157,9 @@ public final class MemberClient {
                                 + " the members, and itself as /observer. If it is a voter already, run 'regente node replace' there");
             }
             MemberAnswer answer = lastLeader == null ? explainMissingLeader(found) : sendToLeader(lastLeader, request);
+            if (answer instanceof Refused refused && refused.reason().startsWith(Refused.NO_SUCCESSOR)) {
+                return new Refused(refused.reason() + describeMissingLinks());
+            }
             if (answer instanceof Done || answer instanceof Refused) {
                 return answer;
             }
@@ -195,6 +198,26 @@ public final class MemberClient {
         } catch (MeshException | IllegalArgumentException e) {
             return false;
         }
+    }
+
+    /** Asks each voter which other voters it is not connected to, and returns a sentence for each that names some. */
+    private String describeMissingLinks() throws InterruptedException {
+        if (!(listMembers() instanceof Listing ofLeader)) {
+            return "";
+        }
+        StringBuilder text = new StringBuilder();
+        for (ListedMember voter : ofLeader.members()) {
+            if (voter.role() == Roster.Role.VOTER
+                    && sendRequest(voter.id(), new MemberRequest.Show()) instanceof Listing listing) {
+                List<NodeId> missing = listing.members().stream()
+                        .filter(each -> each.role() != Roster.Role.OBSERVER && !each.isConnected())
+                        .map(ListedMember::id)
+                        .filter(id -> !id.equals(voter.id()))
+                        .toList();
+                text.append(missing.isEmpty() ? "" : ". " + voter.id() + " reports no link to " + missing);
+            }
+        }
+        return text.toString();
     }
 
     private Wait explainMissingLeader(@Nullable MemberAnswer found) {

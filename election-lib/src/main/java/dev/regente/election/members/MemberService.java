@@ -49,6 +49,8 @@ public final class MemberService {
      * has not yet heard from all voters.
      */
     private static final long UNREACHABLE_GRACE_NANOS = 3_000_000_000L;
+    /** Requests that are less than this far apart belong to one command. */
+    private static final long COMMAND_GAP_NANOS = 2 * UNREACHABLE_GRACE_NANOS;
 
     /** The functions of the election that this service uses. They are called on the event loop. */
     public interface Host {
@@ -76,6 +78,15 @@ public final class MemberService {
      */
     private record UnreachableVoters(Set<NodeId> voters, long sinceNanos, long lastNanos) {}
 
+    /**
+     * A command that removes this node while it leads.
+     *
+     * @param sinceNanos the time of its first request
+     * @param lastNanos the time of its latest request, or of this node's election if that is later, because the command
+     *     sends no request while nobody leads
+     */
+    private record OwnRemoval(long sinceNanos, long lastNanos) {}
+
     private final NodeId self;
     private final ElectionKernel kernel;
     private final NodeLoop loop;
@@ -85,6 +96,7 @@ public final class MemberService {
     private String refused = "";
 
     private @Nullable UnreachableVoters unreachable;
+    private @Nullable OwnRemoval ownRemoval;
     private String lastLogged = "";
 
     /** Creates the service for one election. */
@@ -102,6 +114,13 @@ public final class MemberService {
      */
     public void onChangeEnded(String reason) {
         refused = reason;
+    }
+
+    /** Records that this node has become the leader. */
+    public void onElected(long nanos) {
+        if (ownRemoval != null) {
+            ownRemoval = new OwnRemoval(ownRemoval.sinceNanos(), nanos);
+        }
     }
 
     /** Decodes a request, handles it, and returns the encoded answer. */
@@ -276,13 +295,36 @@ public final class MemberService {
         }
         Optional<MemberAnswer> obstacle = remove.force() ? Optional.empty() : checkMajorityRemains(members, id);
         return obstacle.orElseGet(
-                () -> id.equals(self) ? transferLeadership() : requestChange(members, id + " leaves"));
+                () -> id.equals(self) ? transferLeadership(members) : requestChange(members, id + " leaves"));
     }
 
-    /** Transfers leadership, because a leader does not remove itself. The next leader removes this node. */
-    private MemberAnswer transferLeadership() {
+    /**
+     * Transfers leadership, because a leader does not remove itself. The next leader removes this node. Refuses once
+     * every possible successor has failed to win during this command.
+     */
+    private MemberAnswer transferLeadership(List<Member> remaining) {
+        long now = NanoClock.nanos();
+        boolean isSameCommand = ownRemoval != null && now - ownRemoval.lastNanos() < COMMAND_GAP_NANOS;
+        long since = isSameCommand ? ownRemoval.sinceNanos() : now;
+        ownRemoval = new OwnRemoval(since, now);
+        Map<NodeId, Long> failed = kernel.findFailedSuccessors(now);
+        if (!failed.isEmpty() && failed.values().stream().allMatch(nanos -> nanos - since > 0)) {
+            ownRemoval = null;
+            return new Refused(Refused.NO_SUCCESSOR + failed.keySet() + " got the leadership and failed to win the"
+                    + " election, so " + self + " goes on leading. Check their disks and their links to the other"
+                    + " voters, and repeat the command");
+        }
+        // The successor would have to wait too, and meanwhile a preferred leader would take the leadership back.
+        Optional<String> reason = host.findReasonToWait(new Configuration(0, 0, remaining).toRoster(self));
+        if (reason.isPresent()) {
+            return new Wait(reason.get());
+        }
         host.ask(new ElectionAsk.OfferHandOff());
-        return new Wait(self + " is the leader, so it transfers the leadership first; the change follows");
+        return new Wait(
+                failed.isEmpty()
+                        ? self + " is the leader, so it transfers the leadership first; the change follows"
+                        : failed.keySet() + " failed to win after an earlier transfer, so " + self
+                                + " waits before it transfers the leadership again; each failure doubles the wait");
     }
 
     private MemberAnswer changeMemberAddress(Move move) {
@@ -335,7 +377,7 @@ public final class MemberService {
         long now = NanoClock.nanos();
         boolean lasts = unreachable != null
                 && unreachable.voters().equals(silent)
-                && now - unreachable.lastNanos() < 2 * UNREACHABLE_GRACE_NANOS;
+                && now - unreachable.lastNanos() < COMMAND_GAP_NANOS;
         unreachable = new UnreachableVoters(silent, lasts ? unreachable.sinceNanos() : now, now);
         String who = silent + (silent.size() == 1 ? " does" : " do") + " not answer";
         if (now - unreachable.sinceNanos() < UNREACHABLE_GRACE_NANOS) {

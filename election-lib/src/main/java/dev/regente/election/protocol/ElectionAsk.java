@@ -18,13 +18,13 @@ public sealed interface ElectionAsk extends Ask {
      * Transfers the leadership, and is answered by {@link ElectionNotice.HandOffEnded}. The application also sends this
      * request to consent to a transfer after {@link ElectionNotice.HandOffWanted}.
      *
-     * @param target the next leader, or null for the highest-ranked eligible follower
+     * @param target the next leader, or null for the best eligible follower
      */
     record HandOff(NodeId target) implements ElectionAsk {}
 
     /**
-     * Transfers the leadership to the highest-ranked eligible follower on behalf of an operator. If the application
-     * requires consent to transfers, it is asked first.
+     * Transfers the leadership to the best eligible follower on behalf of an operator. If the application requires
+     * consent to transfers, it is asked first. Does nothing while that follower must wait after a failed transfer.
      */
     record OfferHandOff() implements ElectionAsk {}
 

@@ -35,6 +35,14 @@ public enum LegacyBehaviour {
     STOPS_LAGGING_FOLLOWER,
     /** At {@code tokens}, a leader renews its term again and again to win back the voters of a rival, as up to release 0.9. */
     RENEWS_AGAINST_RIVAL,
+    /** A successor that has failed to win waits no longer, and gets the next transfer too, as up to release 0.10. */
+    FORGETS_FAILED_TRANSFERS,
+    /** A node that may not vote answers the probes of a preferred leader, as up to release 0.10. */
+    ANSWERS_PROBES_WITHOUT_VOTE,
+    /** A preferred leader asks for the leadership however slow its disk is, as up to release 0.10. */
+    ASKS_WITH_SLOW_DISK,
+    /** A leader transfers the leadership to a follower whose connection has closed, as up to release 0.10. */
+    TRANSFERS_WITHOUT_CONNECTION,
     /** At {@code tokens}, a node that cannot reach the successor of a transfer campaigns at once, as up to release 0.9. */
     DEPOSES_UNREACHABLE_SUCCESSOR;
 
@@ -47,7 +55,8 @@ public enum LegacyBehaviour {
             ACCEPTS_OUTDATED_NOMINATION));
 
     /** What release 0.10 and all earlier ones did differently. */
-    private static final Set<LegacyBehaviour> UP_TO_0_10 = Set.of();
+    private static final Set<LegacyBehaviour> UP_TO_0_10 = Set.of(
+            FORGETS_FAILED_TRANSFERS, ANSWERS_PROBES_WITHOUT_VOTE, ASKS_WITH_SLOW_DISK, TRANSFERS_WITHOUT_CONNECTION);
 
     /** Returns the behaviour of a recording, given whether its nodes stagger, and which releases it predates. */
     public static Set<LegacyBehaviour> ofRecording(

@@ -14,6 +14,7 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.HandOff;
 import dev.regente.election.protocol.ElectionMessage.HandOffDeclined;
 import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
+import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
@@ -156,5 +157,91 @@ class TakeoverTest {
         node.acknowledge(1, 2);
         assertThat(node.receive(1, new HandOffRequest(2)))
                 .containsExactly(new Sent(1, new HandOffDeclined(1, 2, "held-down for 7200 ms more")));
+    }
+
+    /** Lets the write for the first heartbeat of node 1 take this long. */
+    private void followAfterWriteOf(long millis) {
+        node.holdsWrites = true;
+        node.heartbeat(1, 1);
+        endWriteAfter(millis);
+    }
+
+    private void endWriteAfter(long millis) {
+        assertThat(node.effects.written()).hasSize(1);
+        node.effects.pass(millis);
+        node.on(new Event.Durable<>(node.effects.lastTicket()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"375, true", "376, false"})
+    void nodeAsksOnlyIfItsDiskIsFastEnoughToWin(long writeMillis, boolean asks) {
+        followAfterWriteOf(writeMillis);
+        assertThat(node.kernel.waitsForFasterDisk(node.effects.now())).isEqualTo(!asks);
+        assertThat(receivers(node.fire(PreferredLeaderTakeover.HOLD_DOWN), PreCheck.class))
+                .hasSize(asks ? 2 : 0);
+    }
+
+    @Test
+    void slowDiskIsTimedBesideTheAcknowledgementsUntilItIsFast() {
+        followAfterWriteOf(600);
+        assertThat(node.fire(PreferredLeaderTakeover.HOLD_DOWN)).isEmpty();
+        assertThat(node.reasons).containsExactly("does-not-ask-for-the-lead");
+        assertThat(receivers(node.heartbeat(1, 1), HeartbeatAck.class)).containsExactly(1);
+        // A write that hangs gets no second one behind it.
+        assertThat(node.fire(PreferredLeaderTakeover.HOLD_DOWN)).isEmpty();
+        endWriteAfter(0);
+        assertThat(node.fire(PreferredLeaderTakeover.HOLD_DOWN)).isEmpty();
+        endWriteAfter(5);
+        assertThat(answer(1, node.fire(PreferredLeaderTakeover.HOLD_DOWN)))
+                .containsExactly(new Sent(1, new HandOffRequest(1)));
+    }
+
+    @Test
+    void slowWriteAtTheStartDoesNotDelayTheRequest() {
+        node.heartbeat(1, 1);
+        node.holdsWrites = true;
+        node.start(node.kernel.termRecord());
+        endWriteAfter(600);
+        node.heartbeat(1, 1);
+        endWriteAfter(5);
+        assertThat(receivers(node.fire(PreferredLeaderTakeover.HOLD_DOWN), PreCheck.class))
+                .containsExactly(1, 2);
+    }
+
+    @Test
+    void nodeThatMayNotVoteAnswersNoProbe() {
+        assertThat(receivers(node.receive(1, new PreCheck(-1, null)), PreCheckAnswer.class))
+                .containsExactly(1);
+        node.ask(new ElectionAsk.DiskProblem("the disk hangs"));
+        assertThat(node.receive(1, new PreCheck(-2, null))).isEmpty();
+    }
+
+    /** Transfers to node 1 fail, and then it may lead for a while. */
+    @ParameterizedTest
+    @CsvSource({
+        "4000, 1, false, 0, 7200",
+        "4000, 5, false, 0, 115200",
+        "4000, 20, false, 0, 921600",
+        "4000, 1, false, 128000, 3600",
+        "4000, 20, true, 0, 3600",
+        "1, 2, false, 0, 1800"
+    })
+    void failedTransfersDoubleTheWaitUntilTheNodeLeads(
+            long holdDownMillis, int failures, boolean leads, long calmMillis, long waitMillis) {
+        PreemptionPolicy policy = new PreemptionPolicy(PreemptionPolicy.Kind.AFTER_STABLE, holdDownMillis * MILLI);
+        LocalNode local = new LocalNode(node.settings.withPreemption(policy), Set.of(), false);
+        local.beginEvent(node.effects);
+        FlapDamping damping = new FlapDamping(local);
+        for (int i = 0; i < failures; i++) {
+            damping.recordTransferTo(N1);
+            damping.recordLeader(N3);
+        }
+        if (leads) {
+            damping.recordTransferTo(N1);
+            damping.recordLeader(N1);
+        }
+        node.effects.pass(calmMillis);
+        local.beginEvent(node.effects);
+        assertThat(damping.remainingWaitNanos(N1, 0, 0)).isEqualTo(waitMillis * MILLI);
     }
 }

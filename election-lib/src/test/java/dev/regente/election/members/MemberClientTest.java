@@ -99,6 +99,21 @@ class MemberClientTest {
     }
 
     @Test
+    void refusalForLackOfASuccessorNamesTheLinksThatTheVotersMiss() throws Exception {
+        String reason = MemberAnswer.Refused.NO_SUCCESSOR + "[n1] failed";
+        answers.put(
+                "a:1 members",
+                "members\n1 voter a:1 answers\n2 voter b:2 connection refused\n3 voter c:3 leads, connected"
+                        + "\n4 observer d:4 connection refused");
+        answers.put(
+                "c:3 members",
+                "members\n1 voter a:1 connected\n2 voter b:2 connected, but does not vote\n3 voter c:3 leads, answers");
+        answers.put("c:3 remove 3", "refused " + reason);
+        assertThat(client.change(new MemberRequest.Remove(NodeId.of(3), false), step -> {}))
+                .isEqualTo(new MemberAnswer.Refused(reason + ". n1 reports no link to [n2]"));
+    }
+
+    @Test
     void silenceOfAllIsNamed() throws Exception {
         assertThat(client.change(REMOVE, step -> {}))
                 .isEqualTo(new MemberAnswer.Refused("no node answers; n1 at a:1: connection refused"));

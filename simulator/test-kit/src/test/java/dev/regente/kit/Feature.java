@@ -24,12 +24,13 @@ enum Feature {
     }
 
     /** Draws a scenario with these features, crashes and partitions, and no other fault, so that the features meet often. */
-    static FaultScenario draw(Set<Feature> features, long seed) {
+    static FaultScenario draw(Set<Feature> features, long seed, String... settings) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         int nodes = random.nextInt(4) == 0 ? 5 : 3;
         FaultScenarios scenarios = FaultScenarios.ofNodes(nodes)
                 .algorithm("bully", "ring")
                 .safety("leased", "tokens")
+                .set(settings)
                 .faults(Stream.concat(
                                 Stream.of(FaultKind.CRASH, FaultKind.PARTITION),
                                 features.stream().flatMap(each -> each.faults.stream()))

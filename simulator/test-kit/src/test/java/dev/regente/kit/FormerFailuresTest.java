@@ -58,7 +58,11 @@ class FormerFailuresTest {
     void secondRestoreOfTheLastVoterIsAStatedException() {
         Excuses excuses = new Excuses();
 
-        Feature.draw(EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK), 526940274)
+        // The seed leads there only with the transfers of release 0.10.
+        Feature.draw(
+                        EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK),
+                        526940274,
+                        "cluster.settings.legacy-0-10=true")
                 .check(new CheckedElection(Set.of(), () -> List.of(excuses)));
 
         assertThat(excuses.wereNeeded()).isTrue();

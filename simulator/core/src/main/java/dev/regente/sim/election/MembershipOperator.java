@@ -9,6 +9,7 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,13 +25,15 @@ import java.util.function.BiPredicate;
  * A simulated human operator who changes the cluster's voters when a scenario asks for it with a {@link Fault.Members}.
  * Like the library's command for changing members, the operator repeatedly asks the current leader to take the next
  * step of the change. A new node first joins as an {@linkplain dev.regente.election.Role observer}. Voters are added or
- * removed one at a time. If the leader itself must be removed, it first transfers leadership.
+ * removed one at a time. If the leader itself must be removed, it first transfers leadership. Where the
+ * command gives up because no follower wins, this operator repeats it.
  */
 public final class MembershipOperator {
     private static final long PAUSE_NANOS = 5_000_000;
 
     private final List<NodeId> initialVoters;
     private final boolean inOneStep;
+    private final boolean predatesRelease011;
     private final BiPredicate<NodeId, Roster> mayChange;
     private Set<NodeId> wanted = Set.of();
     private boolean isChanging;
@@ -50,6 +53,7 @@ public final class MembershipOperator {
     public MembershipOperator(Scenario scenario, boolean inOneStep, BiPredicate<NodeId, Roster> mayChange) {
         this.initialVoters = scenario.firstVoters();
         this.inOneStep = inOneStep;
+        this.predatesRelease011 = LibrarySettings.predatesRelease011(scenario.cluster());
         this.mayChange = mayChange;
     }
 
@@ -155,7 +159,7 @@ public final class MembershipOperator {
     private void requestNextStep(Simulation simulation, NodeId leader, ElectionKernel kernel) {
         List<Member> members = nextMembers(kernel.configuration(), leader);
         if (members == null) {
-            simulation.ask(leader, ElectionProgram.PART, new ElectionAsk.HandOff(null));
+            requestTransfer(simulation, leader, kernel.configuration());
         } else if (mayChange.test(leader, new Configuration(0, 0, members).toRoster(leader))) {
             List<Member> named = members.stream()
                     .map(each -> forcesNewDisks ? nameNewDisk(each, simulation, kernel) : each)
@@ -166,6 +170,18 @@ public final class MembershipOperator {
             } else {
                 simulation.ask(leader, ElectionProgram.PART, change);
             }
+        }
+    }
+
+    /** Asks the leader to transfer the leadership, once the application would allow the leader's removal. */
+    private void requestTransfer(Simulation simulation, NodeId leader, Configuration present) {
+        List<Member> remaining = present.members().stream()
+                .filter(each -> !each.id().equals(leader))
+                .toList();
+        if (predatesRelease011) {
+            simulation.ask(leader, ElectionProgram.PART, new ElectionAsk.HandOff(null));
+        } else if (mayChange.test(leader, new Configuration(0, 0, remaining).toRoster(leader))) {
+            simulation.ask(leader, ElectionProgram.PART, new ElectionAsk.OfferHandOff());
         }
     }
 
