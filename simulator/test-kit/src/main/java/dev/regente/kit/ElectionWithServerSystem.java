@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 
 /**
  * The system that the simulator runs for a {@link SimulatedCluster}. Each node runs the library's leader election
- * together with the user's server, which is written as a {@linkplain Kernel kernel}. The election's guarantees are
- * checked during the run.
+ * together with the user's server, which is written as a {@linkplain Kernel kernel}. The election's guarantees of
+ * safety are checked during the run.
  *
  * @param server creates the user's kernel, given the id of a node and the ids of the other nodes
  * @param fromElection translates a notice of the election into requests
@@ -101,8 +101,7 @@ record ElectionWithServerSystem(
                 asksFirst ? ElectionSystem.withConsentBeforeTransfer(election.program()) : election.program(),
                 scenario.cluster().ids());
         List<Checker> checkers = new ArrayList<>(election.checkers());
-        // Keep only the checks of the library's public guarantees: no two nodes get the same fencing token, and the
-        // nodes eventually agree on a leader.
+        // Keep only the checks of safety. The user's kernel may rightly keep every node from leading.
         checkers.removeIf(checker -> !(checker instanceof ElectionChecks));
         checks.forEach(check -> checkers.add(check.get()));
         return new SystemRun() {

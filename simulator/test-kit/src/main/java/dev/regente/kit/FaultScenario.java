@@ -60,7 +60,8 @@ public final class FaultScenario {
 
     /**
      * Runs the election without an application, and checks the guarantees of its algorithm and the expectations of the
-     * scenario.
+     * scenario. A jqwik property reports the share of its tries in which {@linkplain Observation#LIVENESS_JUDGED liveness
+     * was judged}.
      *
      * @throws AssertionError if a check fails; the message shows the smallest run that fails in the same way
      */
@@ -104,6 +105,10 @@ public final class FaultScenario {
         Map<String, String> idle = result.outcome().idleLines();
         ScenarioGenerator.listRepairs(faultsEndNanos()).forEach(repair -> idle.remove(repair.text()));
         IdleLineWarnings.addRun(seed(), new ScenarioRun(system, scenario).listLines(), idle);
+        if (!result.outcome().judgedGuarantees().isEmpty()
+                || !result.outcome().unjudgedGuarantees().isEmpty()) {
+            result.observations().reportLiveness();
+        }
         return result.observations();
     }
 
@@ -127,7 +132,7 @@ public final class FaultScenario {
         List<Fault> faults = new ArrayList<>(scenario.faults());
         faults.addAll(injectors.get(0).faults());
         faults.sort(Comparator.comparingLong(Fault::atNanos));
-        return new Result(outcome, faults, observer.observations());
+        return new Result(outcome, faults, observer.observations(outcome));
     }
 
     /**

@@ -34,7 +34,7 @@ final class IdleLineWarnings implements Store.CloseOnReset {
     }
 
     /** Does not ask jqwik, whose engine may be missing from the class path. */
-    private static boolean isInProperty() {
+    static boolean isInProperty() {
         return StackWalker.getInstance()
                 .walk(frames ->
                         frames.anyMatch(frame -> frame.getClassName().startsWith("net.jqwik.engine.execution.")));

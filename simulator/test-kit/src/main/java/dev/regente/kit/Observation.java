@@ -20,5 +20,10 @@ public enum Observation {
     /** Your {@linkplain Kernel kernel} published a {@link Notice}, such as the answer to a client. */
     RESULT,
     /** Your kernel published an output event after the leadership had moved to another node. */
-    RESULT_AFTER_FAILOVER
+    RESULT_AFTER_FAILOVER,
+    /**
+     * The run would have failed if it had ended without a leader. Only {@link FaultScenario#check} judges that, for the
+     * library's election at the levels {@code tokens} and {@code leased}.
+     */
+    LIVENESS_JUDGED
 }

@@ -6,6 +6,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.LiveFaultInjector;
+import dev.regente.sim.run.ScenarioRun;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +42,10 @@ final class ObservationCollector implements Checker {
         run.simulation().watch(this);
     }
 
-    Observations observations() {
+    Observations observations(ScenarioRun.Outcome outcome) {
+        if (outcome.judgedGuarantees().contains("L1")) {
+            seen.add(Observation.LIVENESS_JUDGED);
+        }
         return new Observations(seen, true);
     }
 

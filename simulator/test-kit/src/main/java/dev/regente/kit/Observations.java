@@ -52,6 +52,13 @@ public final class Observations {
         return this;
     }
 
+    /** Adds this run to the share of judged tries that the current jqwik property reports, if there is one. */
+    void reportLiveness() {
+        if (IdleLineWarnings.isInProperty()) {
+            Statistics.label("liveness").collect(has(Observation.LIVENESS_JUDGED) ? "judged" : "not judged");
+        }
+    }
+
     @Override
     public String toString() {
         return seen.stream().sorted().toList().toString();

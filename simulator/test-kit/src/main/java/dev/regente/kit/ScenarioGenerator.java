@@ -8,6 +8,7 @@ import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.scenario.Target;
@@ -29,8 +30,8 @@ final class ScenarioGenerator {
     private static final long SECOND = 1_000 * MS;
     private static final int FEW_KINDS = 5;
 
-    /** The clock drift in parts per billion. It is just below the 1 % that the library tolerates by default. */
-    private static final long DRIFT_PPB = 9_900_000;
+    /** The clock drift in parts per billion. It is the 1 % that the library tolerates by default. */
+    private static final long DRIFT_PPB = 10_000_000;
 
     /**
      * The kinds of fault that apply throughout a run as part of its setup, rather than being injected at chosen
@@ -41,7 +42,7 @@ final class ScenarioGenerator {
 
     /**
      * The kinds of fault that are left out of a liveness test. A liveness test is a scenario that ends with a long
-     * network cut, to check that a leader is still elected. These faults would disable some of the simulator's checks,
+     * network cut, to check that a leader is still elected. These faults would leave no majority beside the cut,
      * or keep the cluster from settling on a leader.
      */
     private static final Set<FaultKind> EXCLUDED_FROM_LIVENESS_TESTS = EnumSet.of(
@@ -136,11 +137,16 @@ final class ScenarioGenerator {
                 && scenario.workload().app().equals("none")) {
             scenario = scenario.with(new Scenario.Workload("commands", 1, 1 + draw.choose(4), true));
         }
+        if (isLibrary
+                && kinds.contains(FaultKind.CLOCK_DRIFT)
+                && !cluster.settings().containsKey(LibrarySettings.DRIFT_AT_LIMIT)) {
+            scenario = scenario.with(cluster.withSetting(LibrarySettings.DRIFT_AT_LIMIT, "true"));
+        }
         if (changesLease
                 && isLibrary
                 && cluster.safety().equals("leased")
                 && !cluster.algorithm().equals("database")) {
-            scenario = scenario.with(generateLeaseChange(cluster));
+            scenario = scenario.with(generateLeaseChange(scenario.cluster()));
         }
         boolean hasFixedEnd =
                 settings.stream().anyMatch(setting -> setting.key().equals("until"));
@@ -186,12 +192,19 @@ final class ScenarioGenerator {
      * Returns the length of the fault-free period at the end of the run. In this period the cluster must recover and
      * meet the scenario's expectations.
      */
-    private static long computeRecoveryNanos(Scenario scenario) {
+    private long computeRecoveryNanos(Scenario scenario) {
         long expected = scenario.expect().at(scenario.cluster().safety()).eventually().stream()
                 .mapToLong(each -> each.withinNanos())
                 .max()
                 .orElse(0);
-        return Math.max(expected, ElectionSystem.agreementBoundNanos(scenario)) + SECOND;
+        long bound = ElectionSystem.agreementBoundNanos(scenario);
+        if (kinds.contains(FaultKind.MEMBER_CHANGE)) {
+            // Only leader-within-bound judges such a run. It waits for late messages, and for a node that has stepped
+            // down.
+            bound += (kinds.contains(FaultKind.UNRELIABLE_NETWORK) ? bound : 0)
+                    + (kinds.contains(FaultKind.LEADERSHIP_TRANSFER) ? 2 * SECOND : 0);
+        }
+        return Math.max(expected, bound) + SECOND;
     }
 
     private List<Fault> generateFixedFaults(Scenario scenario) {

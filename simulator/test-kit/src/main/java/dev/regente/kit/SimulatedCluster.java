@@ -34,7 +34,8 @@ import java.util.stream.LongStream;
  * {@linkplain Kernel kernel}. The two are connected by {@link #fromElection} and {@link #toElection}, the same
  * functions that {@link dev.regente.election.Attachment} takes in production. Every run has different random conditions
  * (latencies, loss, clocks, disks) and faults (crashes, pauses, partitions, one-way cuts), and ends with a fault-free
- * period.
+ * period. The election's guarantees of safety are checked, but not that a leader is elected, because your kernel may
+ * prevent that; {@link FaultScenario#check()} checks it for the election alone.
  *
  * <p>Not thread-safe. A run takes milliseconds, because its time is virtual.
  *

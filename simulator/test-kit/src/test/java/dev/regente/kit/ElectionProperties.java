@@ -86,6 +86,7 @@ class ElectionProperties {
         Excuses excuses = new Excuses();
 
         scenario.check(new CheckedElection(Set.of(), () -> List.of(excuses)))
+                .cover(Observation.LIVENESS_JUDGED, 85)
                 .cover(Observation.FAULT, 90)
                 .cover(Observation.LONG_PARTITION, 60)
                 .cover(Observation.LEADER_CRASH, 45)

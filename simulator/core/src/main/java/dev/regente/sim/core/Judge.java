@@ -11,4 +11,9 @@ public interface Judge {
      * @return one line that explains why the violation is tolerated, or null if the violation fails the run
      */
     String excuse(String property);
+
+    /** Decides like {@link #excuse(String)}, for a judge that also needs the node on which the violation was found. */
+    default String excuseViolation(Violation violation) {
+        return excuse(violation.property());
+    }
 }

@@ -20,7 +20,7 @@ final class Violations {
 
     /** Stores a violation, or stores it as a finding if {@code judge} gives a reason to tolerate it. */
     void add(Violation violation) {
-        String excuse = judge == null ? null : judge.excuse(violation.property());
+        String excuse = judge == null ? null : judge.excuseViolation(violation);
         if (excuse == null) {
             all.add(violation);
         } else {

@@ -20,12 +20,14 @@ import java.util.function.Predicate;
 
 /**
  * Reads the voters' records, and marks an assumption as broken when a lost or restored disk meets one of the exceptions
- * in {@code docs/concepts/guarantees.md}.
+ * in {@code docs/concepts/guarantees.md}. The exceptions for one and two voters are stated in terms of the lists and terms
+ * on the disks, which a scenario does not determine, so those excuses rest on what the kernels have stored.
  */
 final class DiskAssumptions implements Checker {
     private final Set<NodeId> firstVoters;
     private final Predicate<NodeId> wasOnlyVoter;
     private final Assumptions assumptions;
+    private final DisturbanceTracker disturbances;
 
     /** What each node had on its disk when it last crashed. */
     private final Map<NodeId, Optional<TermRecord>> atCrash = new TreeMap<>();
@@ -36,7 +38,12 @@ final class DiskAssumptions implements Checker {
 
     private long highestSkippedTo;
 
-    DiskAssumptions(List<NodeId> firstVoters, Predicate<NodeId> wasOnlyVoter, Assumptions assumptions) {
+    DiskAssumptions(
+            List<NodeId> firstVoters,
+            Predicate<NodeId> wasOnlyVoter,
+            Assumptions assumptions,
+            DisturbanceTracker disturbances) {
+        this.disturbances = disturbances;
         this.firstVoters = Set.copyOf(firstVoters);
         this.wasOnlyVoter = wasOnlyVoter;
         this.assumptions = assumptions;
@@ -57,7 +64,7 @@ final class DiskAssumptions implements Checker {
                 && ElectionProgram.PART.equals(occurrence.part())
                 && world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel) {
             if (mayFoundAgain.containsKey(node)) {
-                checkSecondCluster(node, kernel);
+                checkSecondCluster(node, kernel, world);
             }
             TermRecord record = kernel.termRecord();
             if (!record.disk().admitted()) {
@@ -92,11 +99,13 @@ final class DiskAssumptions implements Checker {
         }
     }
 
-    private void checkSecondCluster(NodeId node, ElectionKernel kernel) {
+    private void checkSecondCluster(NodeId node, ElectionKernel kernel, World world) {
         if (kernel.isAdmitted()) {
             long fresh = mayFoundAgain.remove(node);
+            boolean hasReachedSurvivor =
+                    !disturbances.predatesRelease011 && disturbances.admissions.hasHeardOfEarlierDisk(node, world);
             // A replacement takes over the term of the others; a founder begins without one.
-            if (kernel.termRecord().promisedTerm() == 0) {
+            if (kernel.termRecord().promisedTerm() == 0 && !hasReachedSurvivor) {
                 markDisksLost(
                         fresh + " of " + firstVoters.size() + " voters lost their disks or had never been admitted");
             }

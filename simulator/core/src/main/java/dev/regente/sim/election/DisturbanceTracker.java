@@ -4,13 +4,19 @@ import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.kernel.LeaseKernel;
+import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.property.Assumptions;
+import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -25,26 +31,63 @@ final class DisturbanceTracker implements Checker {
     /** Whether any delay makes a node unhealthy, as up to release 0.9; otherwise the run's judge decides. */
     private final boolean legacy;
 
+    /** Whether the checks take a kernel's word for what it may do, and judge only at events, as up to release 0.10. */
+    final boolean predatesRelease011;
+
+    final AdmissionEvidence admissions;
+    private final List<NodeId> firstVoters;
     private final Set<NodeId> slow = new TreeSet<>();
-    private final Set<NodeId> wiped = new TreeSet<>();
+    /** The nodes whose present process has failed to write. */
+    private final Set<NodeId> failed = new TreeSet<>();
+    /** The nodes whose application or host has ever restricted what they may do. */
+    private final Set<NodeId> restricted = new TreeSet<>();
+
+    private final Map<NodeId, Standing> standings = new TreeMap<>();
+    private Assumptions assumptions;
     private long count;
     private long lastNanos;
+    private long lastStandingChangeNanos;
     private long highestFloor;
     private boolean hasSeenSlowNode;
+    private boolean hasFixedMembers;
+
+    /** Whether a node is admitted, and its list of members. */
+    private record Standing(boolean isAdmitted, Configuration members) {}
 
     DisturbanceTracker(Scenario scenario) {
         this.legacy = LibrarySettings.predatesRelease010(scenario.cluster());
+        this.predatesRelease011 = LibrarySettings.predatesRelease011(scenario.cluster());
         this.lateMessages = new LateMessages(scenario);
+        this.firstVoters = scenario.firstVoters();
+        this.admissions = new AdmissionEvidence(firstVoters);
+        this.assumptions = new Assumptions(scenario);
+        this.hasFixedMembers = !scenario.changesMembers();
+    }
+
+    /** Connects this tracker with the run's assumptions, which know of faults that harm messages. */
+    void watch(Assumptions ofRun) {
+        assumptions = ofRun;
+    }
+
+    /** Notes a change of members, which the user of an interactive run can request at any time. */
+    void recordChangeOfMembers() {
+        hasFixedMembers = false;
+    }
+
+    boolean hasFixedMembers() {
+        return hasFixedMembers;
     }
 
     @Override
     public void after(Occurrence occurrence, World world) {
         lateMessages.after(occurrence, world);
+        admissions.after(occurrence, world);
         switch (occurrence.kind()) {
             case CRASHED, PAUSED, RESUMED, NETWORK -> recordDisturbance(world.now());
             case STARTED -> {
                 if (ElectionProgram.PART.equals(occurrence.part())) {
                     recordDisturbance(world.now());
+                    failed.remove(occurrence.node());
                 }
             }
             case DISK, NODE -> {
@@ -54,12 +97,26 @@ final class DisturbanceTracker implements Checker {
                     hasSeenSlowNode = true;
                 } else if (occurrence.detail().matches("(disk as usual|as fast as usual).*")) {
                     slow.remove(occurrence.node());
-                } else if (occurrence.detail().startsWith("loses its disk")) {
-                    wiped.add(occurrence.node());
                 }
             }
+            case PERSIST_FAILED -> failed.add(occurrence.node());
             case ASKED -> recordRequest(occurrence, world.now());
             default -> {}
+        }
+        if (isBesideMessageFault()) {
+            recordStanding(occurrence, world);
+        }
+    }
+
+    /** A fault may keep an admission or a list of members from a node, which is then ready to elect only when it has them. */
+    private void recordStanding(Occurrence occurrence, World world) {
+        if (occurrence.event() != null
+                && world.kernel(occurrence.node(), ElectionProgram.PART) instanceof ElectionKernel kernel) {
+            Standing now = new Standing(kernel.isAdmitted(), kernel.configuration());
+            Standing before = standings.put(occurrence.node(), now);
+            if (before != null && !before.equals(now)) {
+                lastStandingChangeNanos = world.now();
+            }
         }
     }
 
@@ -74,6 +131,12 @@ final class DisturbanceTracker implements Checker {
             lastNanos = Math.max(lastNanos, now + down.forNanos() + down.forNanos() / 10);
         } else if (asked.ask() instanceof ElectionAsk.TermFloor floor) {
             highestFloor = Math.max(highestFloor, floor.term());
+        } else if (asked.ask() instanceof ElectionAsk.Eligible
+                || asked.ask() instanceof ElectionAsk.DiskProblem
+                || asked.ask() instanceof ElectionAsk.Participate
+                || asked.ask() instanceof ElectionAsk.CloneIsRunning
+                || asked.ask() instanceof ElectionAsk.Close) {
+            restricted.add(occurrence.node());
         }
     }
 
@@ -84,7 +147,27 @@ final class DisturbanceTracker implements Checker {
 
     /** Returns whether a failed check may be excused only for a time, and must therefore go on. */
     boolean mayExcuseTemporarily() {
-        return hasSeenSlowNode && !legacy;
+        return (hasSeenSlowNode && !legacy) || assumptions.messageFaultEndNanos() >= 0;
+    }
+
+    /** Returns whether messages that a fault has harmed are an excuse now, and will cease to be one. */
+    boolean isBesideMessageFault() {
+        return !predatesRelease011 && !assumptions.holds(Assumption.NO_MESSAGE_FAULTS);
+    }
+
+    /** Returns whether the scenario has given a disk a reason to skip terms: a loss, a restore or a change of members. */
+    boolean maySkipTerms() {
+        return !predatesRelease011 && (!hasFixedMembers || firstVoters.stream().anyMatch(admissions::hasLostDisk));
+    }
+
+    /** Returns the time since which there has been no disturbance, no late message and no harmed one. */
+    long calmSinceNanos() {
+        return Math.max(Math.max(lastNanos, lateMessages.lastNanos()), assumptions.messageFaultEndNanos());
+    }
+
+    /** Returns the time from which the nodes could hold an election undisturbed. */
+    long readyToElectNanos() {
+        return Math.max(lastNanos, lastStandingChangeNanos);
     }
 
     /** Returns how many disturbances there have been so far. */
@@ -116,15 +199,21 @@ final class DisturbanceTracker implements Checker {
         return !other.equals(node) && world.isUp(other) && !world.isPaused(other) && world.connected(node, other);
     }
 
+    /** Returns the voters in the list of members that a node has stored. */
+    List<NodeId> votersKnownTo(NodeId node, World world) {
+        return world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel
+                        && kernel.configuration() != null
+                ? List.copyOf(kernel.configuration().voters())
+                : firstVoters;
+    }
+
     /** Returns whether the given node has working links in both directions with a majority, counting itself. */
-    boolean reachesMajority(NodeId node, World world) {
-        int linked = 1;
-        for (NodeId other : world.nodes()) {
-            if (!other.equals(node) && isHealthyAndConnected(node, other, world)) {
-                linked++;
-            }
-        }
-        return linked >= world.nodes().size() / 2 + 1;
+    private boolean reachesMajority(NodeId node, World world) {
+        List<NodeId> voters = votersKnownTo(node, world);
+        long linked = voters.stream()
+                .filter(other -> other.equals(node) || isHealthyAndConnected(node, other, world))
+                .count();
+        return 2 * linked > voters.size();
     }
 
     /**
@@ -149,23 +238,56 @@ final class DisturbanceTracker implements Checker {
                     && !row.hasFailed()
                     && canAnswer(node, register, world);
         }
+        if (!predatesRelease011 && votersKnownTo(node, world).contains(node) && isAllWell(world)) {
+            return true;
+        }
         return isHealthy(node, world)
-                && world.kernel(node, ElectionProgram.PART, ElectionKernel.class)
-                                .whyIneligible()
-                        == null
+                && (isEntitledToVote(node)
+                        || world.kernel(node, ElectionProgram.PART, ElectionKernel.class)
+                                        .whyIneligible()
+                                == null)
                 && reachesMajority(node, world);
+    }
+
+    /** Returns whether nothing outside the kernels stands in the way, so that their own reasons are no excuse. */
+    private boolean isAllWell(World world) {
+        return failed.isEmpty()
+                && restricted.isEmpty()
+                && world.nodes().stream().allMatch(node -> isUndisturbed(node, world) && reachesAll(node, world));
+    }
+
+    private static boolean reachesAll(NodeId node, World world) {
+        return world.nodes().stream().allMatch(other -> other.equals(node) || world.connected(node, other));
+    }
+
+    /**
+     * Returns whether the course of the run shows that the node may vote and lead, whatever its kernel says. After a restore
+     * or a change of members, that depends on which lists its disk and those of its peers hold. Following those would repeat
+     * the protocol, so the kernel's word counts then, unless {@link #isAllWell}.
+     */
+    boolean isEntitledToVote(NodeId node) {
+        return !predatesRelease011
+                && hasFixedMembers
+                && !restricted.contains(node)
+                && admissions.isEntitledToVote(node);
     }
 
     /** Returns whether the node is undisturbed, may vote, and has had no storage failure. */
     private boolean isHealthy(NodeId node, World world) {
         return isUndisturbed(node, world)
                 && world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel
-                && kernel.isAdmitted()
-                && !kernel.hasStorageFailed();
+                && (kernel.isAdmitted() || isEntitledToVote(node))
+                && !(predatesRelease011 ? kernel.hasStorageFailed() : failed.contains(node));
     }
 
-    /** Returns whether the node is running, is not paused, and has never lost its disk. */
+    /**
+     * Returns whether the node is running, is not paused, and was never wiped. Even an admitted new disk may be ignored by a
+     * voter that has missed its replacement.
+     */
     private boolean isUndisturbed(NodeId node, World world) {
-        return world.isUp(node) && !world.isPaused(node) && !(legacy && slow.contains(node)) && !wiped.contains(node);
+        return world.isUp(node)
+                && !world.isPaused(node)
+                && !(legacy && slow.contains(node))
+                && !admissions.wasWiped(node);
     }
 }

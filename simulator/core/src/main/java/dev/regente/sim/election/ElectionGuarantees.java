@@ -54,6 +54,26 @@ public final class ElectionGuarantees {
     }
 
     /**
+     * Returns a copy of the given guarantees with the narrower excuses of release 0.11. Liveness needs only a majority of the
+     * disks, and harmed messages excuse a missing leader only if no majority is free of them, which the run's judge decides.
+     */
+    static Map<String, Set<Assumption>> narrowExcuses(Map<String, Set<Assumption>> claims) {
+        Map<String, Set<Assumption>> known = new TreeMap<>(claims);
+        claims.forEach((property, assumptions) -> {
+            if (assumptions.contains(Assumption.NO_DISK_LOSS)) {
+                Set<Assumption> fewer = EnumSet.copyOf(assumptions);
+                fewer.remove(Assumption.NO_DISK_LOSS);
+                fewer.add(Assumption.MAJORITY_OF_DISKS);
+                if (property.equals(PropertyType.LEADER_WITHIN_BOUND.key())) {
+                    fewer.remove(Assumption.NO_MESSAGE_FAULTS);
+                }
+                known.put(property, fewer);
+            }
+        });
+        return known;
+    }
+
+    /**
      * Returns the properties that the level {@code safety} guarantees, by name, each with the assumptions that it
      * needs.
      */

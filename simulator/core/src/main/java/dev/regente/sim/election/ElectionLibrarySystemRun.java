@@ -30,6 +30,7 @@ import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +58,8 @@ final class ElectionLibrarySystemRun implements SystemRun {
     private final LeaderView view;
     private final MembershipOperator operator;
     private final MessageCodec<ElectionMessage> codec;
-    private boolean hasFixedMembers;
+    private final DisturbanceTracker disturbances;
+    private final LeaderWithinBoundCheck leaderWithinBound;
     private boolean watchesDisks;
 
     /**
@@ -81,7 +83,8 @@ final class ElectionLibrarySystemRun implements SystemRun {
         rules.addAll(LaterRules.of(cluster));
         this.operator =
                 new MembershipOperator(scenario, rules.contains(Rule.ONE_VOTER_AT_A_TIME), (leader, next) -> true);
-        this.hasFixedMembers = !scenario.changesMembers();
+        this.disturbances = new DisturbanceTracker(scenario);
+        this.leaderWithinBound = new LeaderWithinBoundCheck(disturbances, ElectionSystem.agreementBoundNanos(scenario));
         this.program = hasRegister ? createLeaseStoreProgram() : createMajorityProgram(rules);
     }
 
@@ -156,43 +159,40 @@ final class ElectionLibrarySystemRun implements SystemRun {
             return List.of();
         }
         boolean leased = safety == SafetyLevel.LEASED;
-        DisturbanceTracker disturbances = new DisturbanceTracker(scenario);
         long bound = ElectionSystem.agreementBoundNanos(scenario);
         if (hasRegister) {
             return List.of(
                     disturbances,
                     new ElectionChecks(leased, ElectionChecks.listLibraryChecks(leased, false)),
-                    new LeaderWithinBoundCheck(disturbances, bound));
+                    leaderWithinBound);
         }
-        if (!hasFixedMembers) {
-            return List.of(new ElectionChecks(leased), new SplitBrainCheck(bound));
+        List<Checker> all = new ArrayList<>(List.of(disturbances, new ElectionChecks(leased)));
+        if (scenario.changesMembers()) {
+            all.add(new SplitBrainCheck(bound, !disturbances.predatesRelease011));
         }
         long grace = 4 * cluster.timeoutNanos() + 2 * Math.max(cluster.leaseNanos(), cluster.restartLeaseNanos());
-        return List.of(
-                disturbances,
-                new ElectionChecks(leased),
-                disableOnMembershipChange(new LeaderWithinBoundCheck(disturbances, bound)),
-                disableOnMembershipChange(new FollowedWithinBoundCheck(disturbances, bound)),
-                disableOnMembershipChange(
-                        new StabilityChecks(disturbances, grace, bound, messagesArriveInTime(), leased)));
+        for (Checker liveness : List.of(
+                leaderWithinBound,
+                new FollowedWithinBoundCheck(disturbances, bound),
+                new StabilityChecks(disturbances, grace, bound, messagesArriveInTime(), leased))) {
+            all.add(disturbances.predatesRelease011 ? disableOnMembershipChange(liveness) : liveness);
+        }
+        return List.copyOf(all);
     }
 
-    /**
-     * Wraps a checker so that it stops checking at the first change of the cluster's members. This cannot be decided
-     * before the run, because the user of an interactive run can change the members at any time.
-     */
+    /** Wraps a checker so that it stops checking at the first change of the cluster's members, as up to release 0.10. */
     private Checker disableOnMembershipChange(Checker checker) {
         return new Checker() {
             @Override
             public void after(Occurrence occurrence, World world) {
-                if (hasFixedMembers) {
+                if (disturbances.hasFixedMembers()) {
                     checker.after(occurrence, world);
                 }
             }
 
             @Override
             public Set<String> checkedProperties() {
-                return hasFixedMembers ? checker.checkedProperties() : Set.of();
+                return disturbances.hasFixedMembers() ? checker.checkedProperties() : Set.of();
             }
         };
     }
@@ -220,6 +220,9 @@ final class ElectionLibrarySystemRun implements SystemRun {
     @Override
     public Optional<Map<String, Set<Assumption>>> claims() {
         Map<String, Set<Assumption>> claims = ElectionGuarantees.forSafetyLevel(safety);
+        if (!disturbances.predatesRelease011) {
+            claims = ElectionGuarantees.narrowExcuses(claims);
+        }
         if (hasRegister) {
             return Optional.of(ElectionGuarantees.adaptToLeaseStore(claims));
         }
@@ -240,7 +243,7 @@ final class ElectionLibrarySystemRun implements SystemRun {
     public long agreedWithinNanos() {
         // Zero turns off the check that all nodes agree on the leader in time. With a lease store that check does not
         // apply, because nodes need not reach each other; LeaderWithinBoundCheck is used instead.
-        return hasRegister || !hasFixedMembers ? 0 : ElectionSystem.agreementBoundNanos(scenario);
+        return hasRegister || !disturbances.hasFixedMembers() ? 0 : ElectionSystem.agreementBoundNanos(scenario);
     }
 
     @Override
@@ -256,9 +259,14 @@ final class ElectionLibrarySystemRun implements SystemRun {
 
     @Override
     public void watchAssumptions(Simulation simulation, Assumptions assumptions) {
+        disturbances.watch(assumptions);
+        if (safety != SafetyLevel.CLASSIC && !disturbances.predatesRelease011) {
+            assumptions.tolerateDrift(1_000 * scenario.times().driftPpm());
+        }
         watchesDisks = changesMembers() && !LibrarySettings.predatesRelease010(cluster);
         if (watchesDisks) {
-            simulation.watch(new DiskAssumptions(scenario.firstVoters(), operator::wasOnlyVoter, assumptions));
+            simulation.watch(
+                    new DiskAssumptions(scenario.firstVoters(), operator::wasOnlyVoter, assumptions, disturbances));
         }
     }
 
@@ -268,8 +276,18 @@ final class ElectionLibrarySystemRun implements SystemRun {
     }
 
     @Override
+    public List<NodeId> votersKnownTo(NodeId node, World world) {
+        return disturbances.votersKnownTo(node, world);
+    }
+
+    @Override
+    public String explainWhyNoLeaderIsDue(World world) {
+        return leaderWithinBound.explainWhyNoLeaderIsDue(world);
+    }
+
+    @Override
     public void changeMembers(Simulation simulation, List<NodeId> voters) {
-        hasFixedMembers = false;
+        disturbances.recordChangeOfMembers();
         operator.startChangeTo(simulation, voters);
     }
 
@@ -309,13 +327,14 @@ final class ElectionLibrarySystemRun implements SystemRun {
 
     @Override
     public boolean hasRegainedVote(NodeId node, World world) {
-        return world.kernel(node, PART) instanceof ElectionKernel kernel && kernel.isAdmitted();
+        return world.kernel(node, PART) instanceof ElectionKernel kernel
+                && (kernel.isAdmitted() || disturbances.isEntitledToVote(node));
     }
 
     @Override
     public Map<String, Object> report(World world) {
         Map<String, Object> report = view.report(world);
-        if (!hasFixedMembers) {
+        if (!disturbances.hasFixedMembers()) {
             report = new TreeMap<>(report);
             report.put(
                     "voters",

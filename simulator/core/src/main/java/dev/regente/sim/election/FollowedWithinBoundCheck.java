@@ -9,6 +9,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.PropertyType;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -48,13 +49,27 @@ final class FollowedWithinBoundCheck implements Checker {
                 sinceNanos = world.now();
             }
         }
-        boolean settled = leader != null
+        judge(node, world);
+    }
+
+    /** A node that the leader has stopped sending to has no event at which the deadline would be noticed. */
+    @Override
+    public void atEnd(World world) {
+        if (!disturbances.predatesRelease011) {
+            world.nodes().forEach(node -> judge(node, world));
+        }
+    }
+
+    private void judge(NodeId node, World world) {
+        boolean settled = !reported
+                && leader != null
                 && world.now() - Math.max(sinceNanos, disturbances.lastDisturbanceNanos()) > boundNanos
                 && ElectionChecks.isLeaderNow(leader, world);
         if (settled
                 && !node.equals(leader)
                 && disturbances.isHealthyAndConnected(leader, node, world)
-                && !hasAcceptedLeader(node, world)) {
+                && !hasAcceptedLeader(node, world)
+                && disturbances.votersKnownTo(leader, world).containsAll(List.of(leader, node))) {
             reported = !disturbances.mayExcuseTemporarily();
             sinceNanos = world.now();
             world.violation(

@@ -69,6 +69,11 @@ final class LateMessages implements Checker {
                 >= rounds;
     }
 
+    /** Returns when the latest such message was sent; 0 if there was none. */
+    long lastNanos() {
+        return recent.isEmpty() ? 0 : recent.getLast().sentNanos();
+    }
+
     private Stream<Late> findSince(long nanos) {
         return recent.stream().filter(each -> each.sentNanos() >= nanos);
     }

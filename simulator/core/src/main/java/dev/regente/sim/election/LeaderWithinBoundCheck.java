@@ -3,8 +3,10 @@ package dev.regente.sim.election;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.PropertyType;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -19,6 +21,7 @@ public final class LeaderWithinBoundCheck implements Checker {
     private final DisturbanceTracker disturbances;
     private final long boundNanos;
     private long ledNanos;
+    private long judgedNanos;
     private boolean reported;
 
     LeaderWithinBoundCheck(DisturbanceTracker disturbances, long boundNanos) {
@@ -37,24 +40,66 @@ public final class LeaderWithinBoundCheck implements Checker {
         if (reported || node == null || !ElectionProgram.PART.equals(occurrence.part())) {
             return;
         }
-        long now = world.now();
-        long since = Math.max(ledNanos, disturbances.lastDisturbanceNanos());
         if (ElectionChecks.isLeaderNow(node, world)) {
-            ledNanos = now;
-        } else if (now - since > boundNanos && now - since > disturbances.lateMessages.extendBound(boundNanos, since)) {
-            for (NodeId each : world.nodes()) {
-                if (disturbances.couldLead(each, world)) {
-                    reported = !disturbances.mayExcuseTemporarily();
-                    world.violation(
-                            PropertyType.LEADER_WITHIN_BOUND.key(),
-                            each,
-                            "there has been no leader for " + boundNanos / 1_000_000 + " ms, although " + each
-                                    + " can reach a majority of the nodes and could have been elected");
-                    break;
-                }
-            }
-            // Check again after the bound has passed once more.
-            ledNanos = now;
+            ledNanos = world.now();
+        } else if (isPastDeadline(Math.max(ledNanos, judgedNanos), world)) {
+            judge(world);
         }
+    }
+
+    /** A cluster that waits for ever without a timer has no event at which the deadline would be noticed. */
+    @Override
+    public void atEnd(World world) {
+        if (!reported
+                && !disturbances.predatesRelease011
+                && world.now() > judgedNanos
+                && isPastDeadline(ledNanos, world)
+                && !hasLeader(world)) {
+            judge(world);
+        }
+    }
+
+    /** Returns why this check demands no leader now, or null if it demands one. */
+    String explainWhyNoLeaderIsDue(World world) {
+        if (findCandidate(world).isEmpty()) {
+            return "no node that may lead reaches a majority of the voters or the lease store";
+        }
+        long fromNanos = hasLeader(world) ? 0 : ledNanos;
+        return isPastDeadline(fromNanos, world)
+                ? null
+                : "the run ends before the deadline, " + Trace.seconds(computeDeadlineNanos(fromNanos), 3) + " s";
+    }
+
+    private boolean isPastDeadline(long fromNanos, World world) {
+        // The first comparison spares counting the late messages after each event.
+        return world.now() - Math.max(fromNanos, disturbances.readyToElectNanos()) > boundNanos
+                && world.now() > computeDeadlineNanos(fromNanos);
+    }
+
+    private long computeDeadlineNanos(long fromNanos) {
+        long since = Math.max(fromNanos, disturbances.readyToElectNanos());
+        return since + disturbances.lateMessages.extendBound(boundNanos, since);
+    }
+
+    private void judge(World world) {
+        judgedNanos = world.now();
+        findCandidate(world).ifPresent(candidate -> {
+            reported = !disturbances.mayExcuseTemporarily();
+            world.violation(
+                    PropertyType.LEADER_WITHIN_BOUND.key(),
+                    candidate,
+                    "there has been no leader for " + boundNanos / 1_000_000 + " ms, although " + candidate
+                            + " can reach a majority of the nodes and could have been elected");
+        });
+    }
+
+    private Optional<NodeId> findCandidate(World world) {
+        return world.nodes().stream()
+                .filter(node -> disturbances.couldLead(node, world))
+                .findFirst();
+    }
+
+    private static boolean hasLeader(World world) {
+        return world.nodes().stream().anyMatch(node -> ElectionChecks.isLeaderNow(node, world));
     }
 }

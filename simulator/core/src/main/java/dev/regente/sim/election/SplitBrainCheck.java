@@ -18,12 +18,14 @@ import java.util.Set;
  */
 final class SplitBrainCheck implements Checker {
     private final long boundNanos;
+    private final boolean judgesAtEnd;
     /** The two leaders that are connected; empty if there are none. */
     private List<NodeId> leaders = List.of();
 
     private long sinceNanos;
 
-    SplitBrainCheck(long boundNanos) {
+    SplitBrainCheck(long boundNanos, boolean judgesAtEnd) {
+        this.judgesAtEnd = judgesAtEnd;
         this.boundNanos = boundNanos;
     }
 
@@ -34,6 +36,17 @@ final class SplitBrainCheck implements Checker {
 
     @Override
     public void after(Occurrence occurrence, World world) {
+        judge(world);
+    }
+
+    @Override
+    public void atEnd(World world) {
+        if (judgesAtEnd) {
+            judge(world);
+        }
+    }
+
+    private void judge(World world) {
         List<NodeId> now = findConnectedLeaders(world);
         if (!now.equals(leaders)) {
             leaders = now;

@@ -1,6 +1,7 @@
 package dev.regente.sim.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
@@ -30,7 +31,7 @@ import java.util.TreeSet;
  * leadership transfer to it (R8), because a transfer skips the pre-vote and the old leader cannot know whether its
  * successor is cut off.
  * <li>{@code terms-bounded}: the highest term stays below a limit that depends on the number of disturbances, and not
- * on how long the run lasts.
+ * on how long the run lasts. Earlier disturbances do not pay for the terms since the last one.
  * <li>{@code leader-changes-bounded}: the number of leader changes stays below such a limit too.
  * <li>{@code undisturbed-lead} (only at the safety level {@code leased}): once {@code boundNanos} has passed without a
  * disturbance, a leader keeps its leadership. The exceptions are a transfer to the preferred leader (the node with
@@ -68,10 +69,12 @@ public final class StabilityChecks implements Checker {
     /** The nodes that received a leadership transfer and have not requested votes since. */
     private final Set<NodeId> invited = new HashSet<>(); // never iterated: its order is undefined
 
-    /** For each limit, by how much it is raised because slow nodes have exceeded it. */
-    private final Map<String, Long> excused = new TreeMap<>();
+    private final Limit terms = new Limit(PropertyType.TERMS_BOUNDED, TERMS_AT_REST, TERMS_PER_DISTURBANCE);
+    private final Limit leaders =
+            new Limit(PropertyType.LEADER_CHANGES_BOUNDED, CHANGES_AT_REST, CHANGES_PER_DISTURBANCE);
 
     private long highestTerm;
+    private long skippedTerms;
     private long changes;
     private NodeId last;
 
@@ -137,13 +140,7 @@ public final class StabilityChecks implements Checker {
             if (notice instanceof ElectionNotice.Elected && !node.equals(last)) {
                 last = node;
                 changes++;
-                checkBound(
-                        PropertyType.LEADER_CHANGES_BOUNDED.key(),
-                        node,
-                        changes,
-                        CHANGES_AT_REST,
-                        CHANGES_PER_DISTURBANCE,
-                        world);
+                leaders.checkIncrease(changes, node, world);
             } else if (notice instanceof ElectionNotice.Revoked revoked) {
                 checkRevoked(node, revoked, world);
             }
@@ -152,22 +149,65 @@ public final class StabilityChecks implements Checker {
 
     private void checkTerm(NodeId node, long term, World world) {
         if (term > highestTerm) {
+            if (term - highestTerm > TermRecord.Disk.LEAP / 2 && disturbances.maySkipTerms()) {
+                skippedTerms += term - highestTerm - 1;
+            }
             highestTerm = term;
-            long aboveFloor = term - disturbances.highestRequestedMinTerm();
-            checkBound(PropertyType.TERMS_BOUNDED.key(), node, aboveFloor, TERMS_AT_REST, TERMS_PER_DISTURBANCE, world);
+            terms.checkIncrease(term - skippedTerms - disturbances.highestRequestedMinTerm(), node, world);
         }
     }
 
-    private void checkBound(String property, NodeId node, long value, long atRest, long each, World world) {
-        long most = atRest + each * disturbances.disturbanceCount() + excused.getOrDefault(property, 0L);
-        if (timely && value > most) {
-            if (disturbances.mayExcuseTemporarily()) {
-                excused.merge(property, value - most + atRest, Long::sum);
+    /** The limits of one count: in the whole run, and since the last disturbance. */
+    private final class Limit {
+        private final String property;
+        private final long atRest;
+        private final long perDisturbance;
+
+        /** By how much the limit is raised because slow nodes have exceeded it. */
+        private long excused;
+        /** The count at the end of the last message fault, which raises the limit too. */
+        private long afterMessageFault;
+
+        private long calmSinceNanos;
+        private long increasesSinceCalm;
+
+        Limit(PropertyType property, long atRest, long perDisturbance) {
+            this.property = property.key();
+            this.atRest = atRest;
+            this.perDisturbance = perDisturbance;
+        }
+
+        void checkIncrease(long value, NodeId node, World world) {
+            if (!timely) {
+                return;
             }
-            world.violation(
-                    property,
-                    node,
-                    value + " after " + disturbances.disturbanceCount() + " disturbances, at most " + most);
+            boolean isBesideMessageFault = disturbances.isBesideMessageFault();
+            afterMessageFault = isBesideMessageFault ? value : afterMessageFault;
+            long most = atRest
+                    + perDisturbance * disturbances.disturbanceCount()
+                    + excused
+                    + (isBesideMessageFault ? 0 : afterMessageFault);
+            if (value > most) {
+                excused += disturbances.mayExcuseTemporarily() ? value - most + atRest : 0;
+                world.violation(
+                        property,
+                        node,
+                        value + " after " + disturbances.disturbanceCount() + " disturbances, at most " + most);
+            } else if (!disturbances.predatesRelease011) {
+                checkSinceCalm(node, world);
+            }
+        }
+
+        private void checkSinceCalm(NodeId node, World world) {
+            if (calmSinceNanos != disturbances.calmSinceNanos() || world.now() <= calmSinceNanos) {
+                calmSinceNanos = disturbances.calmSinceNanos();
+                increasesSinceCalm = 0;
+            }
+            if (++increasesSinceCalm > atRest + perDisturbance) {
+                increasesSinceCalm = 0;
+                world.violation(
+                        property, node, "more than " + (atRest + perDisturbance) + " since the last disturbance");
+            }
         }
     }
 
@@ -208,7 +248,7 @@ public final class StabilityChecks implements Checker {
                 + answered.values().stream()
                         .filter(last -> last == Long.MAX_VALUE || world.now() - last <= graceNanos)
                         .count();
-        if (reachable < world.nodes().size() / 2 + 1) {
+        if (2 * reachable <= disturbances.votersKnownTo(node, world).size()) {
             world.violation(
                     PropertyType.NO_VOTES_WHEN_CUT_OFF.key(),
                     node,

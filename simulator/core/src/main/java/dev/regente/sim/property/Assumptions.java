@@ -12,6 +12,8 @@ import dev.regente.sim.scenario.Detector;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -31,6 +33,14 @@ public final class Assumptions implements Checker {
     private final long roundTripNanos;
     private final long syncNanos;
     private final long ownLeaseNanos;
+    private final long boundNanos;
+    private final boolean writesBeforeAcknowledging;
+
+    /** For each pair of nodes, when the last message between them that a fault has harmed was lost or will arrive. */
+    private final Map<Set<NodeId>, Long> harmedUntilNanos = new HashMap<>(); // its order is never used
+
+    private long messageFaultEndNanos = -1;
+    private long toleratedDriftPpb = -1;
 
     /** Creates a tracker, and marks the assumptions that the scenario's settings break from the start. */
     public Assumptions(Scenario scenario) {
@@ -57,6 +67,9 @@ public final class Assumptions implements Checker {
                         && !cluster.algorithm().equals("database")
                 ? scenario.times().limitedBy(cluster.restartLeaseNanos(), 0).ownLeaseNanos()
                 : Long.MAX_VALUE;
+        boundNanos = LibrarySettings.agreementBoundNanos(cluster);
+        // Once the members have changed, a voter writes their list again before it acknowledges a new leader.
+        writesBeforeAcknowledging = scenario.changesMembers() && !LibrarySettings.predatesRelease011(cluster);
         String tooSlow = explainTooSlow(0, 0);
         if (tooSlow != null) {
             markBroken(Assumption.ANSWERS_IN_TIME, tooSlow);
@@ -102,9 +115,14 @@ public final class Assumptions implements Checker {
      * @param writeNanos how much longer than the scenario's storage each write takes
      */
     public String explainTooSlow(long eventNanos, long writeNanos) {
-        // A request takes three events: its timer, its receipt, and the receipt of the answer.
-        long answer = roundTripNanos + 3 * eventNanos;
+        return explainTooSlow(eventNanos, writeNanos, 0);
+    }
+
+    /** Like {@link #explainTooSlow(long, long)}, if each message also takes {@code linkNanos} longer. */
+    public String explainTooSlow(long eventNanos, long writeNanos, long linkNanos) {
         long write = syncNanos + writeNanos + eventNanos;
+        // A request takes three events: its timer, its receipt, and the receipt of the answer.
+        long answer = roundTripNanos + 2 * linkNanos + 3 * eventNanos + (writesBeforeAcknowledging ? write : 0);
         if (cluster.algorithm().equals("database")) {
             return answer + write > cluster.leaseNanos() / 4
                     ? "the database may need more than a quarter of the lease for an answer"
@@ -119,12 +137,61 @@ public final class Assumptions implements Checker {
                 : null;
     }
 
+    /** Says for which error of their clocks the nodes are configured. Otherwise any drift breaks {@code clock-bound}. */
+    public void tolerateDrift(long ppb) {
+        toleratedDriftPpb = ppb;
+    }
+
+    /** Records that a fault makes a clock run too fast, or too slowly if {@code ppb} is negative. */
+    public void recordDrift(long ppb) {
+        if (Math.abs(ppb) > toleratedDriftPpb) {
+            markBroken(Assumption.CLOCK_BOUND, "a fault made a node's clock run too fast or too slow");
+        }
+    }
+
+    /**
+     * Records that a fault has lost a message, or delays it for longer than guarantee L1 allows. That breaks {@code
+     * no-message-faults} until the time for one election has passed after {@code endNanos}.
+     *
+     * @param link the sender and receiver; empty if the harm counts for all links
+     */
+    public void recordHarmedMessage(List<NodeId> link, long endNanos) {
+        harmedUntilNanos.merge(Set.copyOf(link), endNanos, Math::max);
+        messageFaultEndNanos = Math.max(messageFaultEndNanos, endNanos);
+        markBroken(Assumption.NO_MESSAGE_FAULTS, "a fault drops, delays or alters selected messages");
+    }
+
+    /** Returns the latest end that was given to {@link #recordHarmedMessage}; negative if no message was harmed. */
+    public long messageFaultEndNanos() {
+        return messageFaultEndNanos;
+    }
+
+    /** Returns whether a message between the two nodes is among those that break {@code no-message-faults} now. */
+    public boolean isLinkHarmed(NodeId one, NodeId other, long nowNanos) {
+        long endNanos = Math.max(
+                harmedUntilNanos.getOrDefault(Set.copyOf(List.of(one, other)), -1L),
+                harmedUntilNanos.getOrDefault(Set.of(), -1L));
+        return endNanos >= 0 && nowNanos - endNanos <= boundNanos;
+    }
+
+    private void forgetEndedMessageFaults(long nowNanos) {
+        if (messageFaultEndNanos >= 0 && nowNanos - messageFaultEndNanos > boundNanos) {
+            broken.remove(Assumption.NO_MESSAGE_FAULTS);
+        }
+    }
+
+    @Override
+    public void atEnd(World world) {
+        forgetEndedMessageFaults(world.now());
+    }
+
     private static long maxLatencyNanos(Conditions.Network network, ToLongFunction<Latency> what) {
         return network.latencies().stream().mapToLong(what).max().orElseThrow();
     }
 
     @Override
     public void after(Occurrence o, World world) {
+        forgetEndedMessageFaults(world.now());
         switch (o.kind()) {
             case CRASHED -> markBroken(Assumption.NO_CRASH, o, " crashed");
             case STARTED -> {
@@ -176,6 +243,11 @@ public final class Assumptions implements Checker {
     /** Marks an assumption as broken. Only the first reason is kept. */
     public void markBroken(Assumption assumption, String why) {
         broken.putIfAbsent(assumption, why);
+    }
+
+    /** Returns whether the assumption holds now. */
+    public boolean holds(Assumption assumption) {
+        return !broken.containsKey(assumption);
     }
 
     /**

@@ -28,6 +28,11 @@ public record GuaranteeViolationPolicy(
     @Override
     public String excuse(String property) {
         propositions.recordViolation(property);
+        return findExcuse(property);
+    }
+
+    /** Returns the excuse that a violation of the property would have now, or null, and records no violation. */
+    public String findExcuse(String property) {
         if (always.contains(property) || !Proposition.names().contains(property)) {
             return null;
         }

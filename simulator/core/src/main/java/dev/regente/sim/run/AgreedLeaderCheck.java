@@ -4,7 +4,9 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
@@ -22,19 +24,29 @@ final class AgreedLeaderCheck implements Checker {
     private final FaultScheduler faults;
     private final NodeHealth health;
     private final SystemRun system;
+    private final Assumptions assumptions;
     /** Whether an agreement from before the last fault counts at once, as up to release 0.7. */
     private final boolean legacy;
 
     private final boolean predatesRelease010;
+    private final boolean predatesRelease011;
     private long agreedAfter = -1;
     private boolean decided;
     private boolean wasAgreed;
     private long lastAgreedNanos;
+    private long lastJudgedNanos;
 
     AgreedLeaderCheck(
-            LeaderView view, FaultScheduler faults, NodeHealth health, SystemRun system, Scenario.Cluster cluster) {
+            LeaderView view,
+            FaultScheduler faults,
+            NodeHealth health,
+            SystemRun system,
+            Assumptions assumptions,
+            Scenario.Cluster cluster) {
         this.legacy = LibrarySettings.isOn(cluster, LibrarySettings.LEGACY_CHECKS);
         this.predatesRelease010 = LibrarySettings.predatesRelease010(cluster);
+        this.predatesRelease011 = LibrarySettings.predatesRelease011(cluster);
+        this.assumptions = assumptions;
         this.health = health;
         this.view = view;
         this.faults = faults;
@@ -60,17 +72,42 @@ final class AgreedLeaderCheck implements Checker {
             agreedAfter = faultEnd;
         } else if (agreed) {
             lastAgreedNanos = world.now();
-        } else if (world.now() > Math.max(faultEnd, lastAgreedNanos) + boundNanos) {
-            // Unhealthy nodes may recover, and then get the whole time again.
-            decided = health.excuse("agreed-leader") == null;
-            lastAgreedNanos = world.now();
-            if (canAgree(world)) {
-                world.violation(
-                        "agreed-leader",
-                        o.node(),
-                        "the nodes still do not agree on a leader " + boundNanos / 1_000_000 + " ms after the last"
-                                + " fault");
-            }
+        } else if (world.now() > Math.max(faultEnd, Math.max(lastAgreedNanos, lastJudgedNanos)) + boundNanos) {
+            judge(o.node(), world);
+        }
+    }
+
+    /** A cluster that waits for ever without a timer has no event at which the deadline would be noticed. */
+    @Override
+    public void atEnd(World world) {
+        if (!predatesRelease011
+                && !decided
+                && agreedAfter != faults.lastFaultEndNanos()
+                && isDue(world)
+                && world.now() > Math.max(lastJudgedNanos, lastAgreedNanos + system.agreedWithinNanos())
+                && view.agreedLeader(world) == null) {
+            judge(null, world);
+        }
+    }
+
+    /** Returns whether the nodes must have agreed by now. */
+    boolean isDue(World world) {
+        long boundNanos = system.agreedWithinNanos();
+        return boundNanos > 0 && world.now() > faults.lastFaultEndNanos() + boundNanos && canAgree(world);
+    }
+
+    /** Unhealthy nodes may recover and faults may end, and then the nodes get the whole time again. */
+    private void judge(NodeId node, World world) {
+        boolean canAgree = canAgree(world);
+        decided = health.excuse("agreed-leader", node) == null
+                && (predatesRelease011 || (canAgree && assumptions.holds(Assumption.NO_MESSAGE_FAULTS)));
+        lastJudgedNanos = world.now();
+        if (canAgree) {
+            world.violation(
+                    "agreed-leader",
+                    node,
+                    "the nodes still do not agree on a leader " + system.agreedWithinNanos() / 1_000_000
+                            + " ms after the last fault");
         }
     }
 
@@ -82,13 +119,17 @@ final class AgreedLeaderCheck implements Checker {
                 && running.stream().allMatch(from -> reachesAll(from, running, world));
     }
 
-    /** A new node that is too late to found the cluster gets its vote only when all other voters have answered. */
+    /**
+     * A new node that is too late to found the cluster gets its vote only when all other voters have answered, which a lost
+     * disk may never do.
+     */
     private long countVotes(List<NodeId> running, World world) {
         long admitted = running.stream()
                 .filter(node -> system.hasRegainedVote(node, world))
                 .count();
         boolean mustAllGetVotes =
-                admitted == 0 || running.size() == world.nodes().size();
+                (admitted == 0 || running.size() == world.nodes().size())
+                        && (predatesRelease011 || assumptions.holds(Assumption.NO_DISK_LOSS));
         return mustAllGetVotes || predatesRelease010 ? running.size() : admitted;
     }
 

@@ -47,6 +47,7 @@ final class FaultApplier {
     private final boolean legacy;
 
     private final boolean predatesRelease010;
+    private final boolean predatesRelease011;
     private final Simulation simulation;
     private final SystemRun system;
     private final Assumptions assumptions;
@@ -70,6 +71,7 @@ final class FaultApplier {
         this.messages = messages;
         this.legacy = LibrarySettings.hasLegacyVerdicts(cluster);
         this.predatesRelease010 = LibrarySettings.predatesRelease010(cluster);
+        this.predatesRelease011 = LibrarySettings.predatesRelease011(cluster);
     }
 
     /** Applies a fault now, ignoring its scheduled time. */
@@ -99,7 +101,7 @@ final class FaultApplier {
         } else if (fault instanceof Fault.Restore restore) {
             restoreDisks(restore, nodes);
         } else if (fault instanceof Fault.DriftClock drift) {
-            assumptions.markBroken(Assumption.CLOCK_BOUND, "a fault made a node's clock run too fast or too slow");
+            assumptions.recordDrift(drift.byPpb());
             nodes.forEach(id -> simulation.driftClock(id, drift.byPpb()));
             if (isWritten && !legacy) {
                 nodes.forEach(id -> writtenDrifts.put(id, drift.byPpb()));
@@ -307,7 +309,8 @@ final class FaultApplier {
                 ? fault.links()
                 : fault.links().withLeader(leader);
         long lasting = fault.forNanos();
-        if (fault instanceof Fault.Clog || fault instanceof Fault.SlowLink || fault instanceof Fault.Match) {
+        if (predatesRelease011
+                && (fault instanceof Fault.Clog || fault instanceof Fault.SlowLink || fault instanceof Fault.Match)) {
             assumptions.markBroken(Assumption.NO_MESSAGE_FAULTS, "a fault drops, delays or alters selected messages");
         }
         if (fault instanceof Fault.Partition partition) {

@@ -78,7 +78,7 @@ final class FaultScheduler implements Checker {
         this.simulation = simulation;
         this.propositions = propositions;
         this.legacy = LibrarySettings.hasLegacyVerdicts(scenario.cluster());
-        this.messages = new MessageFaultInterceptor(simulation, scenario.cluster(), this::recordFirstHit);
+        this.messages = new MessageFaultInterceptor(simulation, scenario.cluster(), assumptions, this::recordFirstHit);
         this.effects = new FaultApplier(simulation, system, assumptions, messages, scenario.cluster());
     }
 

@@ -3,6 +3,7 @@ package dev.regente.sim.run;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Interceptor;
 import dev.regente.sim.core.Simulation;
+import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.LinkPattern;
@@ -36,6 +37,9 @@ final class MessageFaultInterceptor implements Interceptor {
         final int nth;
         final Verdict verdict;
         final long untilNanos;
+        /** The links of the messages that it holds. */
+        final Set<List<NodeId>> heldLinks = new LinkedHashSet<>();
+
         int seen;
         boolean hasHit;
         /** Whether a message that it hit could have arrived. */
@@ -48,6 +52,14 @@ final class MessageFaultInterceptor implements Interceptor {
             this.nth = nth;
             this.verdict = verdict;
             this.untilNanos = untilNanos;
+        }
+
+        /**
+         * No real link loses only messages of one type. A node behind such a link may win every nomination and never lead,
+         * so that harm counts for all links.
+         */
+        List<NodeId> findHarmedLink(NodeId from, NodeId to) {
+            return messages.type() == null ? List.of(from, to) : List.of();
         }
 
         @Override
@@ -71,6 +83,7 @@ final class MessageFaultInterceptor implements Interceptor {
     private record AwaitedLink(ActiveFault fault, NodeId from, NodeId to) {}
 
     private final Simulation simulation;
+    private final Assumptions assumptions;
     private final Consumer<FaultEffect> onFirstHit;
     private final List<ActiveFault> rules = new ArrayList<>();
     private final Set<AwaitedLink> awaitedLinks = new LinkedHashSet<>();
@@ -78,14 +91,21 @@ final class MessageFaultInterceptor implements Interceptor {
     private final boolean legacy;
 
     private final boolean predatesRelease010;
+    private final boolean predatesRelease011;
     private int lastNumber;
     private long lastHitNanos;
 
     /** @param onFirstHit is called when a fault affects its first message */
-    MessageFaultInterceptor(Simulation simulation, Scenario.Cluster cluster, Consumer<FaultEffect> onFirstHit) {
+    MessageFaultInterceptor(
+            Simulation simulation,
+            Scenario.Cluster cluster,
+            Assumptions assumptions,
+            Consumer<FaultEffect> onFirstHit) {
+        this.assumptions = assumptions;
         this.onFirstHit = onFirstHit;
         this.legacy = LibrarySettings.hasLegacyVerdicts(cluster);
         this.predatesRelease010 = LibrarySettings.predatesRelease010(cluster);
+        this.predatesRelease011 = LibrarySettings.predatesRelease011(cluster);
         this.simulation = simulation;
     }
 
@@ -111,13 +131,36 @@ final class MessageFaultInterceptor implements Interceptor {
                 delayNanos += rule.verdict.nanos();
                 lastHitNanos = simulation.now();
                 checkWhetherHitMatters(rule, from, to);
+                if (rule.verdict.action() == Action.HOLD && !predatesRelease011) {
+                    rule.heldLinks.add(rule.findHarmedLink(from, to));
+                }
                 if (!rule.hasHit) {
                     rule.hasHit = true;
                     onFirstHit.accept(rule);
                 }
             }
         }
+        boolean isHarmed = !travels || worst.action() == Action.CORRUPT || isTooLate(from, to, delayNanos);
+        if (isHarmed && !predatesRelease011) {
+            for (ActiveFault rule : selecting) {
+                assumptions.recordHarmedMessage(rule.findHarmedLink(from, to), simulation.now() + delayNanos);
+            }
+        }
         return new Verdict(worst.action(), delayNanos, worst.by());
+    }
+
+    /** Returns whether a delay exceeds the limit of guarantee L1, together with what slows the two nodes. */
+    private boolean isTooLate(NodeId from, NodeId to, long delayNanos) {
+        if (delayNanos == 0) {
+            return false;
+        }
+        Simulation.Impairment sender = simulation.impairment(from);
+        Simulation.Impairment receiver = simulation.impairment(to);
+        return assumptions.explainTooSlow(
+                        Math.max(sender.eventNanos(), receiver.eventNanos()),
+                        Math.max(sender.writeNanos(), receiver.writeNanos()),
+                        delayNanos)
+                != null;
     }
 
     /** A held message may outlast a cut or a crash, and a delayed one a crash. At time 0, nodes are still starting. */
@@ -205,6 +248,7 @@ final class MessageFaultInterceptor implements Interceptor {
     void deactivate(ActiveFault rule) {
         rules.remove(rule);
         if (rule.verdict.action() == Action.HOLD) {
+            rule.heldLinks.forEach(link -> assumptions.recordHarmedMessage(link, simulation.now()));
             simulation.release(rule.number);
         }
         if (rules.isEmpty()) {

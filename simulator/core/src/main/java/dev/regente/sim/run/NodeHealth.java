@@ -12,15 +12,17 @@ import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Tracks the nodes that are too slow for guarantee L1 in {@code docs/concepts/guarantees.md}, or whose disks fail, and
  * decides whether they excuse a failed check of liveness. A node is healthy again when it has been neither for the time
- * that L1 allows for an election.
+ * that L1 allows for an election. Links whose messages a fault has harmed are treated likewise.
  */
 final class NodeHealth implements Checker {
     private static final long LASTING = Long.MAX_VALUE;
+    private static final String OUTSIDE = "not a failure; outside the assumptions: ";
 
     private record Problem(String reason, boolean isSlow, long untilNanos) {
         Problem endedBy(long nanos) {
@@ -34,6 +36,7 @@ final class NodeHealth implements Checker {
     private final Assumptions assumptions;
     private final long boundNanos;
     private final boolean hasDatabase;
+    private final boolean predatesRelease011;
     private final Map<NodeId, Problem> problems = new TreeMap<>();
     private boolean hasSeenFault;
 
@@ -44,6 +47,7 @@ final class NodeHealth implements Checker {
         this.assumptions = assumptions;
         this.boundNanos = LibrarySettings.agreementBoundNanos(scenario.cluster());
         this.hasDatabase = scenario.cluster().algorithm().equals("database");
+        this.predatesRelease011 = LibrarySettings.predatesRelease011(scenario.cluster());
     }
 
     @Override
@@ -71,14 +75,20 @@ final class NodeHealth implements Checker {
         return now.diskFails() ? new Problem("the disk of " + node + " has failed", false, LASTING) : null;
     }
 
-    /** Returns why the library does not promise the property that the current event has broken; null if it does. */
-    String excuse(String property) {
+    /**
+     * Returns why the library does not promise a property now; null if it does.
+     *
+     * @param node the node on which the property is broken; null if it concerns no single node
+     */
+    String excuse(String property, NodeId node) {
         List<NodeId> unhealthy =
                 problems.keySet().stream().filter(this::isUnhealthy).toList();
         if (unhealthy.isEmpty()) {
-            return null;
+            String harm = assumptions.describeFirstBroken(Set.of(Assumption.NO_MESSAGE_FAULTS));
+            return harm != null && property.equals("leader-within-bound") && !hasHealthyQuorum()
+                    ? OUTSIDE + harm
+                    : null;
         }
-        NodeId node = simulation.last().node();
         boolean isUnhealthyNode = node != null && isUnhealthy(node);
         boolean isPromised =
                 switch (property) {
@@ -94,7 +104,7 @@ final class NodeHealth implements Checker {
                 };
         return isPromised
                 ? null
-                : "not a failure; outside the assumptions: " + Assumption.ANSWERS_IN_TIME + ": "
+                : OUTSIDE + Assumption.ANSWERS_IN_TIME + ": "
                         + problems.get(isUnhealthyNode ? node : unhealthy.get(0))
                                 .reason();
     }
@@ -114,12 +124,27 @@ final class NodeHealth implements Checker {
 
     /** Returns whether the node is healthy, and has links with a healthy majority of the voters or a healthy database. */
     private boolean reachesHealthyQuorum(NodeId node) {
+        if (!isAvailable(node)) {
+            return false;
+        }
         List<NodeId> nodes = simulation.nodes();
-        List<NodeId> voters = hasDatabase ? List.of(nodes.get(nodes.size() - 1)) : system.voters(simulation);
-        long reached = voters.stream()
-                .filter(voter -> isAvailable(voter) && (voter.equals(node) || simulation.connected(node, voter)))
-                .count();
-        return isAvailable(node) && !(hasDatabase && voters.contains(node)) && 2 * reached > voters.size();
+        if (hasDatabase) {
+            NodeId database = nodes.get(nodes.size() - 1);
+            return !node.equals(database) && reaches(node, database);
+        }
+        List<NodeId> voters = predatesRelease011 ? system.voters(simulation) : system.votersKnownTo(node, simulation);
+        List<NodeId> reached = voters.stream()
+                .filter(voter -> reaches(node, voter))
+                .filter(voter -> predatesRelease011 || system.hasRegainedVote(voter, simulation))
+                .toList();
+        return (predatesRelease011 || reached.contains(node)) && 2 * reached.size() > voters.size();
+    }
+
+    private boolean reaches(NodeId node, NodeId other) {
+        return isAvailable(other)
+                && (other.equals(node)
+                        || (simulation.connected(node, other)
+                                && !assumptions.isLinkHarmed(node, other, simulation.now())));
     }
 
     private boolean doHealthyNodesAgree() {

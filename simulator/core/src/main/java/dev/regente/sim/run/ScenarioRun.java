@@ -1,5 +1,6 @@
 package dev.regente.sim.run;
 
+import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Fingerprint;
@@ -103,6 +104,29 @@ public final class ScenarioRun {
             return report.get(UNCHECKED) instanceof List<?> texts
                     ? texts.stream().map(String::valueOf).toList()
                     : List.of();
+        }
+
+        /** Returns those of the library's guarantees S1, S2 and L1 whose violation at the end would have failed the run. */
+        public List<String> judgedGuarantees() {
+            return report.get(JudgedGuarantees.JUDGED) instanceof List<?> names
+                    ? names.stream().map(String::valueOf).toList()
+                    : List.of();
+        }
+
+        /** Returns the library's guarantees about which the run says nothing, each with the reason. */
+        public Map<String, String> unjudgedGuarantees() {
+            Map<String, String> reasons = new TreeMap<>();
+            for (String key : List.of(JudgedGuarantees.EXCUSED, JudgedGuarantees.NOT_DUE)) {
+                if (report.get(key) instanceof Map<?, ?> all) {
+                    all.forEach((name, why) -> reasons.put(name.toString(), why.toString()));
+                }
+            }
+            return reasons;
+        }
+
+        /** Returns whether the run has ended outside the assumptions of one of the library's guarantees. */
+        public boolean hasExcusedGuarantee() {
+            return report.get(JudgedGuarantees.EXCUSED) instanceof Map<?, ?> all && !all.isEmpty();
         }
 
         /**
@@ -274,6 +298,7 @@ public final class ScenarioRun {
             report.putAll(run.failOver.buildReport());
             report.putAll(run.majorityLeader.buildReport(simulation));
         }
+        report.putAll(run.reportJudgedGuarantees());
         Map<String, String> unchecked = run.explainUnchecked();
         if (!unchecked.isEmpty()) {
             report.put(UNCHECKED, List.copyOf(unchecked.keySet()));
@@ -356,7 +381,7 @@ public final class ScenarioRun {
     }
 
     /** The parts of one run, set up but not started. */
-    private final class PreparedRun {
+    private final class PreparedRun implements Judge {
         final SystemRun systemRun = system.open(scenario);
         final Simulation simulation;
         final LeaderView view = systemRun.leaderView();
@@ -367,6 +392,8 @@ public final class ScenarioRun {
         final NodeHealth health;
         final Expectations expectations;
         final InstalledChecks checks;
+        final GuaranteeViolationPolicy policy;
+        final AgreedLeaderCheck agreement;
         final MajorityLeaderMetrics majorityLeader;
         final RegisterWorkload register;
         final Choices choices;
@@ -427,10 +454,15 @@ public final class ScenarioRun {
             if (promisesLiveness() && !LibrarySettings.predatesRelease010(scenario.cluster())) {
                 simulation.watch(health);
             }
-            simulation.judge(createJudge());
+            policy = new GuaranteeViolationPolicy(
+                    systemRun.claims().orElse(Map.of()), expectations.invariantNames(), assumptions, propositions);
+            simulation.judge(this);
             checks.checkers().forEach(simulation::watch);
-            if (systemRun.agreedWithinNanos() > 0) {
-                simulation.watch(new AgreedLeaderCheck(view, scheduledFaults, health, systemRun, scenario.cluster()));
+            agreement = systemRun.agreedWithinNanos() > 0
+                    ? new AgreedLeaderCheck(view, scheduledFaults, health, systemRun, assumptions, scenario.cluster())
+                    : null;
+            if (agreement != null) {
+                simulation.watch(agreement);
             }
             scheduledFaults.schedule(scenario.faults());
             simulation.watch(scheduledFaults);
@@ -450,18 +482,32 @@ public final class ScenarioRun {
                             .anyMatch(assumed -> assumed.contains(Assumption.ANSWERS_IN_TIME));
         }
 
+        @Override
+        public String excuse(String property) {
+            return excuseViolation(new Violation(property, simulation.now(), null, ""));
+        }
+
+        @Override
+        public String excuseViolation(Violation violation) {
+            propositions.recordViolation(violation.property());
+            return findExcuse(violation.property(), violation.node());
+        }
+
         /** A system without claims guarantees all that its own checkers report, except liveness of unhealthy nodes. */
-        private Judge createJudge() {
-            Optional<Map<String, Set<Assumption>>> claims = systemRun.claims();
-            Judge policy = new GuaranteeViolationPolicy(
-                    claims.orElse(Map.of()), expectations.invariantNames(), assumptions, propositions);
-            return property -> {
-                String excuse = policy.excuse(property);
-                if (excuse != null && (claims.isPresent() || checks.isRequested(property))) {
-                    return excuse;
-                }
-                return expectations.invariantNames().contains(property) ? null : health.excuse(property);
-            };
+        private String findExcuse(String property, NodeId node) {
+            String excuse = policy.findExcuse(property);
+            if (excuse != null && (systemRun.claims().isPresent() || checks.isRequested(property))) {
+                return excuse;
+            }
+            return expectations.invariantNames().contains(property) ? null : health.excuse(property, node);
+        }
+
+        Map<String, Object> reportJudgedGuarantees() {
+            return LibrarySettings.predatesRelease011(scenario.cluster())
+                            || !simulation.violations().isEmpty()
+                    ? Map.of()
+                    : new JudgedGuarantees(systemRun, checks, property -> findExcuse(property, null), agreement)
+                            .buildReport(simulation);
         }
 
         Map<String, String> explainUnchecked() {

@@ -121,6 +121,16 @@ public interface SystemRun {
         return world.nodes();
     }
 
+    /** Returns the voters whose majority the given running node needs to become the leader. */
+    default List<NodeId> votersKnownTo(NodeId node, World world) {
+        return voters(world);
+    }
+
+    /** Returns why the check {@code leader-within-bound} demands no leader now, or null if it demands one. */
+    default String explainWhyNoLeaderIsDue(World world) {
+        return null;
+    }
+
     /** Adds checkers that mark the assumptions which only this system can see to be broken. Called before the run. */
     default void watchAssumptions(Simulation simulation, Assumptions assumptions) {}
 

@@ -39,7 +39,10 @@ public enum Assumption {
      * only for a time, and only where that node is needed.
      */
     ANSWERS_IN_TIME,
-    /** No fault targets individual messages, holds back the messages of a link, or slows a link. */
+    /**
+     * No fault has lost, damaged or held a message, or delayed one beyond the limit of guarantee L1, within the time that L1
+     * allows for an election. Unlike the other assumptions, this one holds again after that time.
+     */
     NO_MESSAGE_FAULTS,
     /** Clocks run within the bound on drift that the cluster is configured with. */
     CLOCK_BOUND,

@@ -8,6 +8,9 @@ public final class LibrarySettings {
     /** With {@code true}, a node learns which process of a peer it talks to, as it does over TCP. */
     public static final String SESSIONS = "sessions";
 
+    /** With {@code true}, the nodes tolerate the drift of the scenario's clocks and no more; see {@link Scenario#times}. */
+    public static final String DRIFT_AT_LIMIT = "drift-at-limit";
+
     /** With {@code true}, the classic rings forward every copy of a message, as they did up to release 0.6. */
     public static final String UNLIMITED_COPIES = "unlimited-copies";
 
@@ -25,7 +28,7 @@ public final class LibrarySettings {
 
     /** The names of all entries. */
     public static final Set<String> NAMES =
-            Set.of(SESSIONS, UNLIMITED_COPIES, LEGACY_CHECKS, LEGACY_0_8, LEGACY_0_9, LEGACY_0_10);
+            Set.of(SESSIONS, DRIFT_AT_LIMIT, UNLIMITED_COPIES, LEGACY_CHECKS, LEGACY_0_8, LEGACY_0_9, LEGACY_0_10);
 
     private LibrarySettings() {}
 

@@ -48,12 +48,12 @@ public enum PropertyType {
     TOKENS_ONLY_GROW(Needs.TERMS, Subject.LEADER, Subject.TERM),
     ENDED_LEAD_STAYS_ENDED(Needs.LIBRARY, Subject.ENDED_LEADERSHIP),
     WARNED_BEFORE_LOSS(Needs.LIBRARY, Subject.ENDED_LEADERSHIP),
-    LEADER_WITHIN_BOUND(Needs.LIBRARY + Needs.FIXED_MEMBERS, Subject.LEADER, Subject.CALM_PERIOD),
+    LEADER_WITHIN_BOUND(Needs.LIBRARY, Subject.LEADER, Subject.CALM_PERIOD),
     ACKS_ONLY_GROW(Needs.MAJORITY, Subject.LEADER),
     OWN_RECORD(Needs.MAJORITY, Subject.RESTART),
     ONE_LEADER_ONCE_CONNECTED(Needs.MAJORITY + Needs.CHANGING_MEMBERS, Subject.LEADER, Subject.CALM_PERIOD),
-    FOLLOWED_WITHIN_BOUND(Needs.MAJORITY + Needs.FIXED_MEMBERS, Subject.LEADER, Subject.CALM_PERIOD),
-    NO_VOTES_WHEN_CUT_OFF(Needs.MAJORITY + Needs.FIXED_MEMBERS, Subject.UNREACHABLE_PEER),
+    FOLLOWED_WITHIN_BOUND(Needs.MAJORITY, Subject.LEADER, Subject.CALM_PERIOD),
+    NO_VOTES_WHEN_CUT_OFF(Needs.MAJORITY, Subject.UNREACHABLE_PEER),
     TERMS_BOUNDED(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER),
     LEADER_CHANGES_BOUNDED(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER),
     UNDISTURBED_LEAD(Needs.LEASED + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD);
@@ -78,10 +78,9 @@ public enum PropertyType {
         static final String MAJORITY = "bully, ring or random at the level tokens or leased";
         static final String LEASED = "bully, ring or random at the level leased";
         static final String LIBRARY = "database, " + MAJORITY;
-        static final String FIXED_MEMBERS = ", and fixed members";
         static final String CHANGING_MEMBERS = ", and a fault that changes the members";
         static final String TIMELY =
-                ", fixed members, and a network that loses nothing and whose latency is fixed or uniform, at most (timeout - heartbeat) / 3";
+                ", and a network that loses nothing and whose latency is fixed or uniform, at most (timeout - heartbeat) / 3";
     }
 
     final Kind kind;

@@ -662,10 +662,13 @@ public record Scenario(
 
     /**
      * Returns the timing settings for the election library. The library's drift bound is twice the drift of the
-     * simulated clocks, and at least 1%.
+     * simulated clocks, or equal to it with {@link LibrarySettings#DRIFT_AT_LIMIT}, and at least 1%.
      */
     public Times times() {
-        long driftPpm = Math.max(Times.USUAL.driftPpm(), clocks.driftPpb() / 500);
+        long wantedPpm = LibrarySettings.isOn(cluster, LibrarySettings.DRIFT_AT_LIMIT)
+                ? (clocks.driftPpb() + 999) / 1_000
+                : clocks.driftPpb() / 500;
+        long driftPpm = Math.max(Times.USUAL.driftPpm(), wantedPpm);
         return new Times(
                 cluster.heartbeatNanos(),
                 cluster.timeoutNanos(),

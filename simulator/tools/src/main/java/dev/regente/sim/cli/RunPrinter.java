@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Prints the result of a run for a person, in English or Portuguese: a header, a summary and the verdict. */
 record RunPrinter(PrintWriter out, boolean portuguese) {
@@ -91,10 +92,24 @@ record RunPrinter(PrintWriter out, boolean portuguese) {
                         .toList(),
                 print);
         if (outcome.held()) {
-            out.println(translate(outcome.idleLines().isEmpty() ? "all held" : "what was checked held")
+            boolean isComplete = outcome.idleLines().isEmpty() && !outcome.hasExcusedGuarantee();
+            out.println(translate(isComplete ? "all held" : "what was checked held")
                     + problem.map(text -> (portuguese ? ", mas " : ", but ") + text)
-                            .orElse(""));
+                            .orElse("")
+                    + describeUnjudged(outcome.unjudgedGuarantees()));
         }
+    }
+
+    /** Names the guarantees that no check has judged; those with the same reason stand together. */
+    private String describeUnjudged(Map<String, String> reasons) {
+        Map<String, String> byReason = new LinkedHashMap<>();
+        Stream.of("S1", "S2", "L1")
+                .filter(reasons::containsKey)
+                .forEach(name -> byReason.merge(reasons.get(name), name, (names, next) -> names + ", " + next));
+        StringBuilder text = new StringBuilder();
+        byReason.forEach(
+                (why, names) -> text.append("; ").append(translate("not judged: " + names + " (" + why + ")")));
+        return text.toString();
     }
 
     /** Prints a finding once, however often the checks report the same property about the same nodes. */

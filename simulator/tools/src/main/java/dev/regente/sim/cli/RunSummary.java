@@ -54,7 +54,7 @@ final class RunSummary {
     static List<String> describe(Map<String, Object> report) {
         Map<String, Object> rest = new LinkedHashMap<>(report);
         rest.values().removeIf(value -> value == null || (value instanceof Collection<?> all && all.isEmpty()));
-        rest.keySet().removeAll(List.of("unchecked", "reasons")); // parts of the verdict
+        rest.keySet().removeAll(List.of("unchecked", "reasons", "judged", "excused", "notDue")); // parts of the verdict
         if (Objects.equals(rest.get("timeToReplaceMillis"), rest.get("timeToElectMillis"))) {
             rest.remove("timeToReplaceMillis");
         }

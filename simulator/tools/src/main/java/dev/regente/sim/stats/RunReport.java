@@ -63,7 +63,8 @@ public final class RunReport {
         report.put("announceMessages", countSentAndDelivered(outcome, Purpose.ANNOUNCE));
         MEASURED.forEach(key -> report.put(key, null));
         report.putAll(outcome.report());
-        report.remove("reasons"); // prose, which must not become columns of a sweep
+        report.keySet()
+                .removeAll(List.of("reasons", "judged", "excused", "notDue")); // must not become columns of a sweep
         report.put("violations", toViolationMaps(outcome.violations()));
         report.put("findings", toViolationMaps(outcome.findings()));
         report.put(
@@ -80,6 +81,11 @@ public final class RunReport {
         outcome.idleLines().forEach((line, why) -> idle.add(createMap("line", line, "why", why)));
         if (!idle.isEmpty()) {
             report.put("idleLines", idle);
+        }
+        List<Object> unjudged = new ArrayList<>();
+        outcome.unjudgedGuarantees().forEach((name, why) -> unjudged.add(createMap("guarantee", name, "why", why)));
+        if (!unjudged.isEmpty()) {
+            report.put("unjudged", unjudged);
         }
         report.put("fingerprint", outcome.fingerprint().toString());
         String version = RunFile.currentProgramVersion();

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the human-readable summary that {@code sim run} prints. */
@@ -33,6 +34,23 @@ class RunPrinterTest extends CommandTest {
                 .contains("elections won", "all held")
                 .doesNotContain("null", "{", "[", "=")
                 .doesNotContainPattern("[a-z][A-Z]|\\.[0-9]*[1-9][0-9]{3}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        en | 1s, crash: leader         | all held
+        en | 2990ms, crash: leader     | all held; not judged: L1 (the run ends before the deadline, 11.990 s)
+        en | 1s, jump-clock: 1, by: 1s | what was checked held; not judged: S2, L1 (outside the assumptions: clock-bound: a clock jumped)
+        pt | 1s, jump-clock: 1, by: 1s | as verificações feitas passaram; sem avaliação: S2, L1 (a execução não cumpre a hipótese de relógios confiáveis: um relógio saltou)
+        pt | 2990ms, crash: leader     | todas as verificações passaram; sem avaliação: L1 (a execução termina antes do prazo, 11,990 s)
+        """)
+    void lastLineNamesTheGuaranteesThatWereNotJudged(String language, String fault, String line) throws Exception {
+        Path scenario =
+                Files.writeString(directory.resolve("a.yaml"), "{ until: 3s, faults: [{ at: " + fault + " }] }");
+
+        assertThat(sim("run", "--strict", "--lang=" + language, scenario.toString()))
+                .isZero();
+        assertThat(out.toString().lines()).last().isEqualTo(line);
     }
 
     @Test

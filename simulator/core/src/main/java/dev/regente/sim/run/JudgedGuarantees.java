@@ -1,0 +1,65 @@
+package dev.regente.sim.run;
+
+import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.PropertyType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * Finds out which of the guarantees S1, S2 and L1 in {@code docs/concepts/guarantees.md} the checks judge at the end of a
+ * run. A guarantee is judged if breaking it would fail the run.
+ *
+ * @param excuses gives the excuse that a violation of a property would have now, or null
+ * @param agreement the check of {@code agreed-leader}; null if the run has none
+ */
+record JudgedGuarantees(
+        SystemRun system, InstalledChecks checks, UnaryOperator<String> excuses, AgreedLeaderCheck agreement) {
+    /** The keys of the run's report: a list of guarantees, and two maps that give each other one's reason. */
+    static final String JUDGED = "judged";
+
+    static final String EXCUSED = "excused";
+    static final String NOT_DUE = "notDue";
+    private static final String BOUND = PropertyType.LEADER_WITHIN_BOUND.key();
+
+    /**
+     * Returns the entries for the run's report; none unless the nodes run the library at {@code tokens} or {@code leased}.
+     * L1 is in no entry if no leader was due yet, but the run has ended with one.
+     */
+    Map<String, Object> buildReport(World world) {
+        Set<String> claimed = system.claims().orElse(Map.of()).keySet();
+        if (!claimed.contains(BOUND)) {
+            return Map.of();
+        }
+        Map<String, String> checked = new TreeMap<>(Map.of("S1", PropertyType.ONE_LEADER_PER_TERM.key()));
+        if (claimed.contains(OneLeaderCheck.PROPERTY)) {
+            checked.put("S2", OneLeaderCheck.PROPERTY);
+        }
+        if (checks.isChecked(BOUND)) {
+            checked.put("L1", BOUND);
+        }
+        List<String> judged = new ArrayList<>();
+        Map<String, String> excused = new TreeMap<>();
+        Map<String, String> notDue = new TreeMap<>();
+        checked.forEach((guarantee, property) -> {
+            String excuse = excuses.apply(property);
+            String whyNotDue = property.equals(BOUND) ? explainWhyNoLeaderIsDue(world) : null;
+            if (excuse != null) {
+                excused.put(guarantee, excuse.replace("not a failure; ", ""));
+            } else if (whyNotDue == null) {
+                judged.add(guarantee);
+            } else if (system.leader(world).isEmpty()) {
+                notDue.put(guarantee, whyNotDue);
+            }
+        });
+        return Map.of(JUDGED, judged, EXCUSED, excused, NOT_DUE, notDue);
+    }
+
+    private String explainWhyNoLeaderIsDue(World world) {
+        boolean isAgreementDue = agreement != null && agreement.isDue(world) && excuses.apply("agreed-leader") == null;
+        return isAgreementDue ? null : system.explainWhyNoLeaderIsDue(world);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.regente.sim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sim.yaml.ScenarioYaml;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An excuse is as large as its cause, and ends with it. L1 allows 9 s for an election. */
+class JudgedGuaranteesTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        safety: leased      | { at: 1s, crash: leader }                            | [L1, S1, S2] | []           |
+        safety: tokens      | { at: 1s, crash: leader }                            | [L1, S1]     | []           |
+        safety: classic     | { at: 1s, jump-clock: 1, by: 1s }                    | []           | []           |
+        algorithm: database | { at: 1s, slow-link: any--any, by: 1ms }             | [L1, S1, S2] | []           |
+        algorithm: database | { at: 1s, slow-link: any--3, by: 1s }                | [S1, S2]     | [L1]         | no-message-faults
+        safety: leased      | { at: 5s, crash: leader }                            | [S1, S2]     | []           |
+        safety: leased      | { at: 11990ms, crash: leader }                       | [S1, S2]     | [L1]         | before the deadline
+        safety: leased      | { at: 1s, crash: [2, 3] }                            | [S1, S2]     | [L1]         | no node that may lead
+        safety: leased      | { at: 1s, drift-clock: 1, by: -1% }                  | [L1, S1, S2] | []           |
+        safety: leased      | { at: 1s, drift-clock: 1, by: -10001ppm }            | [S1]         | [L1, S2]     | clock-bound
+        safety: leased      | { at: 1s, jump-clock: 1, by: 1s }                    | [S1]         | [L1, S2]     | clock-bound
+        safety: leased      | { at: 1s, slow-link: any--any, by: 190ms }           | [L1, S1, S2] | []           |
+        safety: leased      | { at: 1s, slow-link: any--any, by: 200ms }           | [S1, S2]     | [L1]         | no-message-faults
+        safety: leased      | { at: 1s, slow-link: any--1, by: 1s }                | [L1, S1, S2] | []           |
+        safety: leased      | { at: 1s, clog: any--any, for: 1s }                  | [L1, S1, S2] | []           |
+        safety: leased      | { at: 1s, clog: any--any, for: 3s }                  | [S1, S2]     | [L1]         | no-message-faults
+        safety: leased      | { at: 1s, match: HEARTBEAT 3->1, do: drop }          | [S1, S2]     | [L1]         | no-message-faults
+        safety: leased      | { at: 1s, match: HEARTBEAT any->any, do: duplicate } | [L1, S1, S2] | []           |
+        safety: leased      | { at: 1s, slow-disk: [2, 3], by: 1s }                | [S1, S2]     | [L1]         | answers-in-time
+        safety: leased      | { at: 1s, restore: [1, 2, 3], to: 1ms ago }          | [L1, S1, S2] | []           |
+        safety: leased      | { at: 1s, restore: 1, to: 1s ago, silent: true }     | []           | [L1, S1, S2] | honest-disk
+        safety: leased      | { at: 1s, members: [2, 3] }                          | [L1, S1, S2] | []           |
+        settings: { legacy-0-10: true } | { at: 1s, jump-clock: 1, by: 1s }        | []           | []           |
+        """)
+    void guaranteeIsJudgedOrNamedWithItsReason(
+            String cluster, String fault, String judged, String unjudged, String reason) {
+        ScenarioRun.Outcome outcome = new ScenarioRun(ScenarioYaml.read(
+                        "test", "{ until: 12s, cluster: { nodes: 3, %s }, faults: [%s] }".formatted(cluster, fault)))
+                .run();
+
+        assertThat(outcome.firstFailure()).isEqualTo("none");
+        assertThat(outcome.judgedGuarantees()).hasToString(judged);
+        assertThat(outcome.unjudgedGuarantees().keySet()).hasToString(unjudged);
+        assertThat(outcome.unjudgedGuarantees().values())
+                .allSatisfy(why -> assertThat(why).contains(reason));
+    }
+}
