@@ -79,7 +79,9 @@ class ElectionLogIT {
 
         Election three = start(3, peers);
         assertThat(three.explain().toSentence()).startsWith("No leader: 1 of 3 voters is reachable, and 2 are needed.");
-        assertThat(three.whyMute().orElseThrow()).endsWith("This is normal on a first start");
+        assertThat(three.whyMute().orElseThrow())
+                .contains("This is normal on a first start")
+                .endsWith("must run before this node can vote");
         Election one = start(1, peers);
         awaitLeader(three, one);
         Election two = start(2, peers);

@@ -110,9 +110,10 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
 
     private static String describeNewDisk(NonVoting obstacle, String replace) {
         if (obstacle.alsoNew().isEmpty()) {
-            return "its data directory is new, and it is waiting to hear from "
-                    + (obstacle.nodes().isEmpty() ? "its peers" : LogPhrases.formatNodes(obstacle.nodes()))
-                    + ". This is normal on a first start";
+            String awaited = obstacle.nodes().isEmpty() ? "its peers" : LogPhrases.formatNodes(obstacle.nodes());
+            return "its data directory is new, and it is waiting to hear from " + awaited
+                    + ". This is normal on a first start. If the cluster has had a leader already, " + awaited
+                    + " must run before this node can vote";
         }
         return "its data directory is new, but it has met another data directory of "
                 + LogPhrases.formatNodes(obstacle.alsoNew())

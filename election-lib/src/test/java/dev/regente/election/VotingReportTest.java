@@ -45,7 +45,7 @@ class VotingReportTest {
         assertThat(VotingReport.describe(newDisk, false).description())
                 .isEqualTo(
                         "its data directory is new, and it is waiting to hear from nodes 2 and 3. This is normal on a"
-                                + " first start");
+                                + " first start. If the cluster has had a leader already, nodes 2 and 3 must run before this node can vote");
         assertThat(describe(Cause.UNKNOWN, TWO, false).description())
                 .isEqualTo("its data directory was wiped or replaced (the old one is known to node 2). Restore the old"
                         + " directory, or run 'regente node replace' on this node, or remove this node and add it with a new number."

@@ -12,7 +12,9 @@ public final class StaleTokenException extends RuntimeException {
 
     StaleTokenException(String resource, long token, long highest) {
         super("the token " + token + " is stale: " + resource + " has seen " + highest
-                + ", the token of a newer leader");
+                + ", the token of a newer leader. If every new leader is refused, the tokens have started again, as when"
+                + " new data directories meet an old guard: raise them above " + highest
+                + " with ElectionRequest.TermFloor, or stop all nodes and reset the guard");
         this.token = token;
         this.highest = highest;
     }

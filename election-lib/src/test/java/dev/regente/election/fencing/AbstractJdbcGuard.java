@@ -51,7 +51,8 @@ public abstract class AbstractJdbcGuard {
                     assertThat(e.token()).isEqualTo(6);
                     assertThat(e.highest()).isEqualTo(7);
                 })
-                .hasMessage("the token 6 is stale: '" + resource + "' has seen 7, the token of a newer leader");
+                .hasMessageStartingWith(
+                        "the token 6 is stale: '" + resource + "' has seen 7, the token of a newer leader");
         assertThat(written()).containsExactly(5L, 5L, 7L);
         assertThat(highest()).isEqualTo(7);
     }
@@ -215,7 +216,8 @@ public abstract class AbstractJdbcGuard {
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("has no row for 'nobody': call prepare");
         }
-        assertThatThrownBy(() -> JdbcGuard.of("nobody").seal(database(), 1)).hasMessageContaining("call prepare");
+        assertThatThrownBy(() -> JdbcGuard.of("nobody").inTransaction(database(), 1, it -> {}))
+                .hasMessageContaining("call prepare");
         assertThatThrownBy(() -> JdbcGuard.of("")).hasMessageContaining("1 to 100 characters, not 0");
         assertThatThrownBy(() -> guard.inTable("x; DROP TABLE y")).hasMessageContaining("is not the name of a table");
         assertThatThrownBy(() -> guard.inTable("no_such_schema.fencing").prepare(database()))

@@ -41,7 +41,8 @@ class GuardTest {
                     assertThat(e.highest()).isEqualTo(7);
                 })
                 .hasMessageContaining("the token 6 is stale: ")
-                .hasMessageEndingWith(" has seen 7, the token of a newer leader");
+                .hasMessageContaining(" has seen 7, the token of a newer leader")
+                .hasMessageContaining("new data directories meet an old guard: raise them above 7");
         assertThat(done).containsExactly("5", "5 again", "7");
         assertThat(guard.highest()).isEqualTo(7);
     }

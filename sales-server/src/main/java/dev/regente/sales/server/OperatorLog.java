@@ -62,7 +62,9 @@ final class OperatorLog implements NodeStatusListener {
             Map.entry("superseded", "another node was elected in a higher term"),
             Map.entry("closed", "it is shutting down"),
             Map.entry(
-                    "not-admitted", FIRST_START + ", and it is waiting for its peers. This is normal on a first start"),
+                    "not-admitted",
+                    FIRST_START
+                            + ", and it is waiting for its peers. This is normal on a first start; later, all other voters must run"),
             Map.entry("admitted", "its peers have accepted its new data directory"),
             Map.entry("learner", "it has replaced a lost disk, and is copying the data from its peers"),
             Map.entry(
