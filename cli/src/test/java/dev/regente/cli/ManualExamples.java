@@ -112,8 +112,9 @@ abstract class ManualExamples {
     void tables(DataSource database, Connection connection, long token, String order) throws Exception {
         JdbcGuard guard = JdbcGuard.of("orders");
         guard.prepare(database);
-        guard.seal(database, token, Duration.ofSeconds(5));
-        guard.inTransaction(database, token, own -> insert(own, order));
+        Duration limit = Duration.ofSeconds(5);
+        guard.seal(database, token, limit);
+        guard.inTransaction(database, token, limit, own -> insert(own, order));
 
         connection.setAutoCommit(false);
         guard.admit(connection, token);

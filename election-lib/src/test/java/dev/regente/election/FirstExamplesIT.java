@@ -156,9 +156,10 @@ class FirstExamplesIT {
     void guard() throws Exception {
         JdbcGuard guard = JdbcGuard.of("orders");
         guard.prepare(database);
+        Duration limit = Duration.ofMinutes(5);
         builder.whileLeader(lead -> {
-            guard.seal(database, lead.token());
-            guard.inTransaction(database, lead.token(), connection -> insert(connection, order));
+            guard.seal(database, lead.token(), limit);
+            guard.inTransaction(database, lead.token(), limit, connection -> insert(connection, order));
             work(lead);
         });
         try (Election election = builder.build().start()) {

@@ -9,28 +9,33 @@ import dev.regente.election.jdbc.TableLocation;
 import dev.regente.election.jdbc.TenantTables;
 import dev.regente.election.jdbc.Transaction;
 import dev.regente.election.loop.Durations;
+import dev.regente.election.loop.Log;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards the data of a relational database against outdated leaders, by a row with the largest fencing token seen. Call
- * {@link #admit} in your own transaction: it compares the token with the row, and keeps the row locked until the
- * transaction ends. So the writes of the transaction are either committed before a newer token is stored in the row, or
+ * Guards the data of a relational database against outdated leaders, by a row with the largest fencing token seen. A
+ * guarded transaction compares its token with the row, and keeps the row locked from then until the transaction
+ * ends. So the writes of the transaction are either committed before a newer token is stored in the row, or
  * not committed at all.
  *
  * <pre>{@code
  * JdbcGuard guard = JdbcGuard.of("orders");
  * guard.prepare(database);                               // once at start: table and row
  * builder.whileLeader(lead -> {
- *     guard.seal(database, lead.token());                // before any read: shuts out older leaders
- *     guard.inTransaction(database, lead.token(), connection -> insert(connection, order));
+ *     guard.seal(database, lead.token(), limit);         // before any read: shuts out older leaders
+ *     guard.inTransaction(database, lead.token(), limit, connection -> insert(connection, order));
  *     ...
  * });
  * }</pre>
+ *
+ * <p>With a {@code limit} of a few seconds, a leader that is paused in such a transaction does not block the next one.
+ * But the rows that it has changed stay locked until its transaction ends.
  *
  * <p>On PostgreSQL, transactions under one token run concurrently ({@code FOR SHARE}). Elsewhere the row is updated by
  * plain SQL, and they run one after another. Correct at read committed and above: at the higher levels a transaction
@@ -47,6 +52,7 @@ public final class JdbcGuard {
     /** The name of the table unless another is given. */
     public static final String TABLE = "regente_fencing";
 
+    private static final Log LOG = Log.of(JdbcGuard.class);
     private static final int MAX_RESOURCE_LENGTH = 100;
     /** How many times {@link #seal} is attempted when it conflicts with transactions of the old leader. */
     private static final int MAX_SEAL_ATTEMPTS = 100;
@@ -192,11 +198,7 @@ public final class JdbcGuard {
     public Runnable admitAtCommit(DataSource database, Connection connection, long token, Duration limit)
             throws SQLException {
         checkTransaction(connection, token);
-        Table known = TableCache.of(database, connection, place).findCached(connection, place.qualify(table));
-        TokenRow row = new TokenRow(
-                known == null ? locateRowInConnectionSchema().table() : known,
-                resource,
-                computeStatementTimeout(limit));
+        TokenRow row = locateKnownRow(database, connection, limit);
         Runnable endLimit = IdleLimit.set(connection, limit);
         try {
             row.checkTokenAndLock(connection, token);
@@ -205,6 +207,15 @@ public final class JdbcGuard {
             endLimit.run();
             throw e;
         }
+    }
+
+    /** Locates the row without looking for its table, which is not possible inside a transaction. */
+    private TokenRow locateKnownRow(DataSource database, Connection connection, Duration limit) throws SQLException {
+        Table known = TableCache.of(database, connection, place).findCached(connection, place.qualify(table));
+        return new TokenRow(
+                known == null ? locateRowInConnectionSchema().table() : known,
+                resource,
+                computeStatementTimeout(limit));
     }
 
     private static int computeStatementTimeout(@Nullable Duration limit) {
@@ -243,7 +254,7 @@ public final class JdbcGuard {
     }
 
     /** Checks and stores a token as the first step of a transaction. */
-    private final class TokenClaim implements Transaction.Claim {
+    private class TokenClaim implements Transaction.Claim {
         private final DataSource database;
         private final long token;
         private final @Nullable Duration limit;
@@ -258,10 +269,7 @@ public final class JdbcGuard {
 
         @Override
         public @Nullable Duration prepare(Connection connection) throws SQLException {
-            row = new TokenRow(
-                    findTable(database, connection, place.withoutTableCreation()),
-                    resource,
-                    computeStatementTimeout(limit));
+            row = locateRow(database, connection, limit);
             return limit;
         }
 
@@ -280,7 +288,18 @@ public final class JdbcGuard {
         }
     }
 
-    /** Does the same as {@link #callInTransaction}, for work without a result. */
+    private TokenRow locateRow(DataSource database, Connection connection, @Nullable Duration limit)
+            throws SQLException {
+        return new TokenRow(
+                findTable(database, connection, place.withoutTableCreation()),
+                resource,
+                computeStatementTimeout(limit));
+    }
+
+    /**
+     * Does the same as {@link #callInTransaction}, for work without a result. A leader that is paused in the work blocks
+     * the next one; prefer {@link #inTransaction(DataSource, long, Duration, Action)}.
+     */
     public <X extends Exception> void inTransaction(DataSource database, long token, Action<X> work)
             throws SQLException, X {
         this.<Void, X>callInTransaction(database, token, connection -> {
@@ -290,22 +309,122 @@ public final class JdbcGuard {
     }
 
     /**
+     * Does work in a transaction of its own, and locks the guard only for the commit, by {@link #admitAtCommit}. So a
+     * leader that is paused in the work does not block the next one, except on the rows that the work has changed. A
+     * token that is new to the guard is {@linkplain #seal(DataSource, long, Duration) sealed} first.
+     *
+     * @param limit how long this process may be paused during the commit; the work itself may take any time
+     * @throws StaleTokenException if a larger token was seen before the commit; the work may have run, and is rolled back
+     * @throws IllegalStateException if the row is missing
+     * @throws SQLException as for {@link #callInTransaction}. What the work has committed by itself was not guarded
+     */
+    public <X extends Exception> void inTransaction(DataSource database, long token, Duration limit, Action<X> work)
+            throws SQLException, X {
+        TokenValidation.check(token);
+        Objects.requireNonNull(limit, "limit");
+        if (BorrowedConnection.borrowAndRun(database, it -> readHighestToken(database, it, limit)) != token) {
+            seal(database, token, limit);
+        }
+        Transaction.<Boolean, X>runAndCommit(database, new CommitClaim(database, token, limit), connection -> {
+            work.run(connection);
+            return true;
+        });
+    }
+
+    private long readHighestToken(DataSource database, Connection connection, Duration limit) throws SQLException {
+        TokenRow row = locateRow(database, connection, limit);
+        try {
+            return row.queryHighestToken(connection);
+        } catch (SQLException e) {
+            throw row.table().explainIfMissing(e);
+        }
+    }
+
+    /** Checks a token as the last step of a transaction. */
+    private final class CommitClaim implements Transaction.Claim {
+        private final DataSource database;
+        private final long token;
+        private final Duration limit;
+
+        CommitClaim(DataSource database, long token, Duration limit) {
+            this.database = database;
+            this.token = token;
+            this.limit = limit;
+        }
+
+        @Override
+        public void acquire(Connection connection) throws SQLException {
+            locateKnownRow(database, connection, limit).identifyTransactionOnH2(connection);
+        }
+
+        @Override
+        public boolean isStillHeld(Connection connection) {
+            return true; // nothing is held before the commit
+        }
+
+        @Override
+        public Runnable beforeCommit(Connection connection) throws SQLException {
+            return admitAtCommit(database, connection, token, limit);
+        }
+    }
+
+    /**
      * Shuts out older leaders, by storing a token in a transaction of its own. A new leader calls this before it reads
      * or writes anything. When it returns, all writes of older leaders are committed and visible, and no others follow.
-     * It waits only for those transactions of older leaders that are open already.
+     * It waits only for those transactions of older leaders that are open already. If the guard's row is missing, it
+     * writes the row again and logs an error.
      *
      * @throws StaleTokenException if a larger token was seen
      */
     public void seal(DataSource database, long token) throws SQLException {
-        seal(database, new TokenClaim(database, token, null));
+        sealAndRestoreRow(database, new SealClaim(database, token, null));
     }
 
     /** Does the same as {@link #seal(DataSource, long)}, with the time limits of {@link #admitAtCommit}. */
     public void seal(DataSource database, long token, Duration limit) throws SQLException {
-        seal(database, new TokenClaim(database, token, limit));
+        sealAndRestoreRow(database, new SealClaim(database, token, limit));
     }
 
-    private static void seal(DataSource database, TokenClaim claim) throws SQLException {
+    /** The claim of a seal, which explains a timeout. */
+    private final class SealClaim extends TokenClaim {
+        SealClaim(DataSource database, long token, @Nullable Duration limit) {
+            super(database, token, limit);
+        }
+
+        @Override
+        public void acquire(Connection connection) throws SQLException {
+            try {
+                super.acquire(connection);
+            } catch (SQLException e) {
+                if (Dialect.isTimeout(e)) {
+                    String reason = "the seal of '" + resource + "' has timed out, because an open transaction of an"
+                            + " earlier leader holds the guard. Stop that process, or end its session in the database."
+                            + " To prevent this, give inTransaction a limit, and use admitAtCommit instead of admit";
+                    LOG.warn("{}", reason);
+                    // Callers may depend on the class of the driver's exception, so it is not wrapped.
+                    e.addSuppressed(new SQLException(reason));
+                }
+                throw e;
+            }
+        }
+    }
+
+    private void sealAndRestoreRow(DataSource database, SealClaim claim) throws SQLException {
+        try {
+            commitSeal(database, claim);
+        } catch (TokenRow.MissingRowException e) {
+            LOG.error(
+                    "the guard's row '{}' is missing from the table {}, and is written again. Until this seal ends, the"
+                            + " guard accepts any token, so check the writes of earlier leaders. Do not delete the row,"
+                            + " and call prepare(database) before the first seal",
+                    resource,
+                    table);
+            prepare(database);
+            commitSeal(database, claim);
+        }
+    }
+
+    private static void commitSeal(DataSource database, SealClaim claim) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
                 Transaction.runAndCommit(database, claim, connection -> true);

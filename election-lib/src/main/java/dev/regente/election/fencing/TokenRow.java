@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.zip.CRC32;
 
 /**
@@ -21,6 +22,15 @@ import java.util.zip.CRC32;
 record TokenRow(Table table, String resource, int waitSeconds) {
     /** The key of an advisory lock of PostgreSQL: the table, and a hash of the resource. */
     private static final String LOCK_KEY = "(CAST(CAST(CAST(? AS regclass) AS oid) AS int4), ?)";
+
+    /** Thrown if the table has no row for the resource. */
+    static final class MissingRowException extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        MissingRowException(String message) {
+            super(message);
+        }
+    }
 
     /** Returns the name of the column {@code resource}: a reserved word on Oracle, where it needs quotes. */
     static String resourceColumn(Dialect dialect) {
@@ -47,6 +57,18 @@ record TokenRow(Table table, String resource, int waitSeconds) {
                 return false;
             }
             throw e;
+        }
+    }
+
+    /**
+     * On H2, adds and deletes a row that nobody else uses. H2 identifies a transaction only after its first write, and
+     * the guard's own row must not be locked for that.
+     */
+    void identifyTransactionOnH2(Connection connection) throws SQLException {
+        if (Dialect.of(connection) == Dialect.H2) {
+            String unused = UUID.randomUUID().toString();
+            table.update(connection, "INSERT INTO %s (resource, token) VALUES (?, 0)", unused);
+            table.update(connection, "DELETE FROM %s WHERE resource = ?", unused);
         }
     }
 
@@ -162,8 +184,9 @@ record TokenRow(Table table, String resource, int waitSeconds) {
 
     private long queryToken(Connection connection, String select) throws SQLException {
         return queryFirstLong(connection, select, resource)
-                .orElseThrow(() -> new IllegalStateException("the table " + table.name() + " has no row for '"
-                        + resource + "': call prepare(database) once before the first write"));
+                .orElseThrow(() -> new MissingRowException("the table " + table.name() + " has no row for '"
+                        + resource + "': call prepare(database) once before the first write. If the row was deleted,"
+                        + " the leader's next seal writes it again; in Spring, its next fenced transaction does"));
     }
 
     private StaleTokenException createStaleTokenException(long token, long seen) {

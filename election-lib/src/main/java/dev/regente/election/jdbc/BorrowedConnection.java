@@ -31,6 +31,7 @@ public final class BorrowedConnection implements AutoCloseable {
     private @Nullable Integer socketMillis;
 
     private Runnable endIdleLimit = () -> {};
+    private Runnable restoreSession = () -> {};
     private boolean isInTransaction;
     private boolean sawReadOnlyError;
 
@@ -138,7 +139,9 @@ public final class BorrowedConnection implements AutoCloseable {
         }
     }
 
-    void commit() throws SQLException {
+    /** Commits. Whatever the outcome, {@link #close} runs {@code restoreSession}. */
+    void commit(Runnable restoreSession) throws SQLException {
+        this.restoreSession = restoreSession;
         connection.commit();
         isInTransaction = false;
     }
@@ -183,6 +186,7 @@ public final class BorrowedConnection implements AutoCloseable {
             if (isInTransaction && !connection.getAutoCommit()) {
                 connection.rollback();
             }
+            restoreSession.run();
             endIdleLimit.run();
             if (autoCommit != null) {
                 connection.setAutoCommit(autoCommit);

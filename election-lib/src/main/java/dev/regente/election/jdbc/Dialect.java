@@ -3,6 +3,7 @@ package dev.regente.election.jdbc;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,10 @@ public enum Dialect {
      */
     private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S03", "42S04", "90079", "42704", "42X05");
 
+    /** PostgreSQL's SQL states for a cancelled statement, and for {@code lock_timeout}. */
+    private static final Set<String> POSTGRESQL_TIMEOUTS = Set.of("57014", "55P03");
+
+    private static final int MYSQL_LOCK_TIMEOUT = 1205;
     private static final int ORACLE_NO_TABLE = 942;
     private static final int SQL_SERVER_NO_TABLE = 208;
     /** MySQL's error codes for a server that runs with {@code --read-only}, or in read-only mode. */
@@ -130,6 +135,13 @@ public enum Dialect {
                 || (state.equals("42000") && e.getErrorCode() == ORACLE_NO_TABLE)
                 || (state.startsWith("S000") && e.getErrorCode() == SQL_SERVER_NO_TABLE)
                 || (e.getSQLState() == null && String.valueOf(e.getMessage()).contains("no such table"));
+    }
+
+    /** Returns whether a statement was ended by its own time limit, or by the database's limit on waits for locks. */
+    public static boolean isTimeout(SQLException e) {
+        return e instanceof SQLTimeoutException
+                || POSTGRESQL_TIMEOUTS.contains(String.valueOf(e.getSQLState()))
+                || e.getErrorCode() == MYSQL_LOCK_TIMEOUT;
     }
 
     /** Returns whether a statement failed because the server or the session is read-only. */

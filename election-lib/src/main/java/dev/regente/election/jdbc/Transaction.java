@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the application's work in a transaction, and commits only if that transaction has not ended early. The
- * transaction begins with a statement of the library, the <i>claim</i>, which writes or locks a row.
+ * transaction begins with a statement of the library, the <i>claim</i>, which usually writes or locks a row.
  *
  * <p>The check before the commit is needed because JDBC does not report when a transaction has ended early. After a
  * caught error, PostgreSQL's {@code commit()} rolls back and returns normally. After a deadlock or DDL, MySQL continues
@@ -51,6 +51,11 @@ public final class Transaction {
          * transaction.
          */
         boolean isStillHeld(Connection connection) throws SQLException;
+
+        /** Runs directly before the commit. Returns the action that restores the session after the transaction. */
+        default Runnable beforeCommit(Connection connection) throws SQLException {
+            return () -> {};
+        }
     }
 
     /**
@@ -69,7 +74,7 @@ public final class Transaction {
                 BorrowedConnection.Work<Boolean> isSame = markTransaction(connection, claim);
                 T result = work.run(connection);
                 requireSameTransaction(connection, isSame);
-                borrowed.commit();
+                borrowed.commit(claim.beforeCommit(connection));
                 return result;
             } catch (Exception e) {
                 borrowed.recordFailure(e);
@@ -129,6 +134,9 @@ public final class Transaction {
         switch (dialect) {
             case POSTGRESQL, H2 -> {
                 String id = dialect.queryTransactionId(connection);
+                if (id == null && dialect == Dialect.POSTGRESQL) {
+                    return markWithSetting(connection); // the claim has locked nothing yet
+                }
                 return later -> id != null && id.equals(dialect.queryTransactionId(later));
             }
             case MYSQL, SQLITE -> {

@@ -31,7 +31,7 @@ final class Database implements AutoCloseable {
 
     final Dialect dialect;
     final HikariDataSource pool;
-    private final String url;
+    final String url;
     private final Connection own;
     private final List<HikariDataSource> pools = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();

@@ -68,6 +68,13 @@ abstract class DatabaseContract {
     }
 
     @Nested
+    class Pauses extends PauseContract {
+        Pauses() {
+            super(DatabaseContract.this::database);
+        }
+    }
+
+    @Nested
     class Schemas extends SchemaContract {
         Schemas() {
             super(DatabaseContract.this::database);

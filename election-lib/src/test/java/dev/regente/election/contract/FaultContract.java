@@ -122,6 +122,30 @@ abstract class FaultContract {
         });
     }
 
+    @ParameterizedTest
+    @MethodSource("faults")
+    void guardWithLimitCommitsAllOrNothing(Fault fault) throws Exception {
+        JdbcGuard guard = JdbcGuard.of("orders");
+        failEachCall(fault, (faulty, random) -> {
+            database.execute("UPDATE regente_fencing SET token = 5");
+            AtomicInteger told = new AtomicInteger();
+            Throwable failure = catchThrowable(() -> guard.inTransaction(
+                    faulty.dataSource(),
+                    5,
+                    Duration.ofMinutes(5),
+                    connection -> told.set(writeTwoRows(connection, 10))));
+            long rows = database.number("SELECT COUNT(*) FROM written");
+            if (failure == null) {
+                assertThat(rows).isEqualTo(told.get());
+            } else {
+                assertThat(failure).isInstanceOf(SQLException.class);
+                boolean isCommitted = fault == Fault.LOST_ANSWER
+                        && faulty.failedCalls().get(0).equals("commit");
+                assertThat(rows).isEqualTo(isCommitted ? 2 : 0);
+            }
+        });
+    }
+
     /** On Galera, a seal loses against transactions of the old leader on other nodes. */
     @Test
     void sealIsRepeatedAfterConflict() throws Exception {

@@ -15,6 +15,8 @@ import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -25,6 +27,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The transaction at the commit is the one that began, for guards and for jobs. */
 abstract class TransactionContract {
+    /** No stall of the machine is that long. */
+    private static final Duration LONG = Duration.ofMinutes(5);
+
     private final Supplier<Database> databases;
     private Database database;
 
@@ -99,6 +104,47 @@ abstract class TransactionContract {
     void guardCommitsOnlyTheTransactionThatBegan(Between between) throws Exception {
         JdbcGuard guard = database.sealedGuard(5);
         assertOutcome(between, catchThrowable(() -> guard.inTransaction(database.pool, 5, it -> work(it, between))));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void guardWithLimitCommitsOnlyTheTransactionThatBegan(Between between) throws Exception {
+        JdbcGuard guard = database.sealedGuard(5);
+        assertOutcome(
+                between, catchThrowable(() -> guard.inTransaction(database.pool, 5, LONG, it -> work(it, between))));
+        assertThat(database.number("SELECT COUNT(*) FROM regente_fencing")).isEqualTo(1);
+    }
+
+    @Test
+    void guardWithLimitSealsBeforeTheWorkAndChecksAtTheCommit() throws Exception {
+        JdbcGuard guard = database.sealedGuard(5);
+        assertThatThrownBy(() -> guard.inTransaction(database.pool, 6, LONG, connection -> {
+                    assertThat(database.number("SELECT token FROM regente_fencing"))
+                            .isEqualTo(6);
+                    execute(connection, "INSERT INTO written VALUES (6)");
+                    guard.seal(database.pool, 7);
+                }))
+                .isInstanceOf(StaleTokenException.class);
+        assertThatThrownBy(() -> guard.inTransaction(database.pool, 6, LONG, connection -> {
+                    throw new AssertionError("the work has begun");
+                }))
+                .isInstanceOf(StaleTokenException.class);
+        assertThat(database.number("SELECT COUNT(*) FROM written")).isZero();
+    }
+
+    @Test
+    void onlySealWritesAVanishedRowAgain() throws Exception {
+        JdbcGuard guard = database.sealedGuard(5);
+        for (Database.Step seal :
+                List.<Database.Step>of(() -> guard.seal(database.pool, 5), () -> guard.seal(database.pool, 5, LONG))) {
+            database.execute("DELETE FROM regente_fencing");
+            assertThatThrownBy(() -> guard.inTransaction(database.pool, 4, it -> {}))
+                    .hasMessageContaining("has no row");
+            assertThatThrownBy(() -> guard.inTransaction(database.pool, 4, LONG, it -> {}))
+                    .hasMessageContaining("has no row");
+            seal.run();
+            assertThat(database.number("SELECT token FROM regente_fencing")).isEqualTo(5);
+        }
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import dev.regente.election.spring.internal.database.ApplicationDatabase;
 import dev.regente.election.spring.internal.database.DatabaseStoreFactory;
 import dev.regente.election.spring.internal.fence.FenceWaits;
 import dev.regente.election.spring.internal.fence.JdbcTransactionFence;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -32,12 +33,16 @@ public class FenceAutoConfiguration {
             ApplicationDatabase database,
             Environment environment,
             ObjectProvider<LeaderElection> election,
+            ObjectProvider<LeaderOnlyJobs> jobs,
             ObjectProvider<PlatformTransactionManager> managers,
             FenceWaits waits) {
         return new JdbcTransactionFence(
                 database.requireDataSource("a TransactionFence"),
                 new DatabaseStoreFactory(environment, database),
                 election,
+                () -> jobs.getIfAvailable() == null
+                        ? election.stream()
+                        : jobs.getObject().findElectionsOfCurrentThread(),
                 managers,
                 waits);
     }

@@ -460,6 +460,17 @@ abstract class FenceContract {
     }
 
     @Test
+    void refusedTokenDoesNotBringAVanishedRowBack() {
+        new Instance(Manager.JDBC, LONG).fenced(3, () -> {});
+        Instance old = new Instance(Manager.JDBC, LONG);
+        assertThatThrownBy(() -> old.fenced(1, () -> old.ship(1))).isInstanceOf(StaleTokenException.class);
+        outside.update("DELETE FROM regente_fencing WHERE resource = 'orders'");
+        assertThatThrownBy(() -> old.fenced(2, () -> old.ship(2))).hasMessageContaining("has no row");
+        old.fenced(4, () -> old.ship(4));
+        assertThat(shipped(outside)).containsExactly(4L);
+    }
+
+    @Test
     void lazyFenceIsCreatedInsideTheOnlyConnectionOfThePool() {
         Instance instance = new Instance(Manager.JDBC, LONG, 1, UsesLazyFence.class);
         instance.fenced(2, () -> instance.ship(2));

@@ -4,6 +4,7 @@ import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.JdbcGuard;
+import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.spring.CurrentToken;
 import dev.regente.election.spring.TransactionFence;
 import dev.regente.election.spring.internal.database.DatabaseStoreFactory;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -48,6 +51,9 @@ public final class JdbcTransactionFence implements TransactionFence, SmartInitia
 
     private final DatabaseStoreFactory settings;
     private final ObjectProvider<LeaderElection> election;
+    /** Returns the elections to which a token on the current thread may belong. */
+    private final Supplier<Stream<LeaderElection>> tokenSources;
+
     private final ObjectProvider<PlatformTransactionManager> managers;
     private final FenceWaits waits;
     private final Duration limit;
@@ -62,15 +68,19 @@ public final class JdbcTransactionFence implements TransactionFence, SmartInitia
     private final DataSource registrationSource;
     /** The last registered token, by URL, user and resource. */
     private final Map<List<String>, Long> registeredTokens = new ConcurrentHashMap<>();
+    /** The largest token that each row is known to have had. Unlike a registration, this outlasts a deleted row. */
+    private final Map<List<String>, Long> seenTokens = new ConcurrentHashMap<>();
 
     public JdbcTransactionFence(
             DataSource bean,
             DatabaseStoreFactory settings,
             ObjectProvider<LeaderElection> election,
+            Supplier<Stream<LeaderElection>> tokenSources,
             ObjectProvider<PlatformTransactionManager> managers,
             FenceWaits waits) {
         this.settings = settings;
         this.election = election;
+        this.tokenSources = tokenSources;
         this.managers = managers;
         this.waits = waits;
         limit = settings.readFenceTimeout();
@@ -129,7 +139,8 @@ public final class JdbcTransactionFence implements TransactionFence, SmartInitia
                             if (!isDuringCommit && !isReadOnly) {
                                 flushEntities();
                             }
-                            return trackLockWait(resource, () -> checkToken(guard, connection, token, isReadOnly));
+                            return trackLockWait(
+                                    resource, () -> checkToken(guard, resource, connection, token, isReadOnly));
                         });
     }
 
@@ -164,18 +175,47 @@ public final class JdbcTransactionFence implements TransactionFence, SmartInitia
     /** Stores the token for the resource on another connection, unless {@code token} is already registered. */
     private long registerToken(JdbcGuard guard, String resource, Connection connection, long token)
             throws SQLException {
-        List<String> row = Arrays.asList(
-                connection.getMetaData().getURL(), connection.getMetaData().getUserName(), resource);
+        List<String> row = identifyRow(connection, resource);
         if (registeredTokens.getOrDefault(row, -1L) == token) {
             return token;
         }
         return trackLockWait(resource, () -> {
-            if (!tryRegisterWithTemporaryPool(guard, connection, token)) {
-                guard.prepare(registrationSource);
-                guard.seal(registrationSource, token, limit);
+            if (!tryRegisterWithTemporaryPool(guard, row, connection, token)) {
+                seal(guard, row, registrationSource, token);
             }
+            seenTokens.merge(row, token, Math::max);
             return registeredTokens.merge(row, token, Math::max);
         });
+    }
+
+    private static List<String> identifyRow(Connection connection, String resource) throws SQLException {
+        return Arrays.asList(
+                connection.getMetaData().getURL(), connection.getMetaData().getUserName(), resource);
+    }
+
+    private void seal(JdbcGuard guard, List<String> row, DataSource connections, long token) throws SQLException {
+        Long seen = seenTokens.get(row);
+        if (seen == null) {
+            guard.prepare(connections);
+        }
+        try {
+            if (seen == null || token > seen || leadsWith(token)) {
+                guard.seal(connections, token, limit);
+            } else {
+                // An old token must not bring a vanished row back. This call seals only if the row exists.
+                guard.inTransaction(connections, token, limit, unused -> {});
+            }
+        } catch (StaleTokenException e) {
+            seenTokens.merge(row, e.highest(), Math::max);
+            throw e;
+        }
+    }
+
+    private boolean leadsWith(long token) {
+        return tokenSources
+                .get()
+                .flatMap(each -> each.lead().stream())
+                .anyMatch(lead -> lead.hasToken() && lead.token() == token);
     }
 
     /**
@@ -187,14 +227,13 @@ public final class JdbcTransactionFence implements TransactionFence, SmartInitia
      *
      * @return false if the caller must register the token in the usual way
      */
-    private boolean tryRegisterWithTemporaryPool(JdbcGuard guard, Connection connection, long token)
+    private boolean tryRegisterWithTemporaryPool(JdbcGuard guard, List<String> row, Connection connection, long token)
             throws SQLException {
         if (dedicated == null || !dedicated.isFirstCheckPending() || !HikariPoolCopy.isExhausted(database)) {
             return false;
         }
         try (HikariPoolCopy spare = HikariPoolCopy.of(database, "fences", 1)) {
-            guard.prepare(spare);
-            guard.seal(spare, token, limit);
+            seal(guard, row, spare, token);
         }
         return guard.highest(connection) >= token;
     }
@@ -204,7 +243,7 @@ public final class JdbcTransactionFence implements TransactionFence, SmartInitia
      * if the database itself enforces that the transaction is read-only. Spring's read-only flag is not enough to skip
      * it, because many drivers treat the flag as a hint and still allow writes.
      */
-    private Runnable checkToken(JdbcGuard guard, Connection connection, long token, boolean isReadOnly)
+    private Runnable checkToken(JdbcGuard guard, String resource, Connection connection, long token, boolean isReadOnly)
             throws SQLException {
         // On PostgreSQL, ask first: trying to lock a row in a read-only transaction would abort the transaction.
         if (isReadOnly
@@ -215,6 +254,10 @@ public final class JdbcTransactionFence implements TransactionFence, SmartInitia
         try {
             return guard.admitAtCommit(
                     registrationSource, DataSourceUtils.getTargetConnection(connection), token, limit);
+        } catch (IllegalStateException e) {
+            // The row is missing. This transaction holds locks that a seal would wait for, so the next one seals.
+            registeredTokens.remove(identifyRow(connection, resource));
+            throw e;
         } catch (SQLException e) {
             if (isReadOnly && isReadOnlyError(connection, e)) {
                 return () -> {};

@@ -3,14 +3,18 @@ package dev.regente.election.spring.internal.groups;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionNode;
 import dev.regente.election.ElectionStartException;
+import dev.regente.election.LeaderElection;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.spring.internal.config.SettingException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +64,20 @@ public final class JobGroups {
     /** Returns the elections in which this instance is a candidate, by group. */
     public Map<String, Election> elections() {
         return elections;
+    }
+
+    /**
+     * Returns the elections to which a token on this thread may belong: those of the groups whose work the thread is
+     * doing, or all if it does none.
+     */
+    public Stream<LeaderElection> findElectionsOfCurrentThread() {
+        List<JobGroup> all =
+                Stream.concat(Stream.of(main), groups.values().stream()).toList();
+        List<JobGroup> current = all.stream()
+                .filter(group -> group.runningWork().hasWorkOnCurrentThread())
+                .toList();
+        return (current.isEmpty() ? all : current)
+                .stream().map(JobGroup::election).filter(Objects::nonNull);
     }
 
     /**

@@ -93,6 +93,11 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         return groups.elections();
     }
 
+    /** See {@link JobGroups#findElectionsOfCurrentThread}. */
+    public Stream<LeaderElection> findElectionsOfCurrentThread() {
+        return groups.findElectionsOfCurrentThread();
+    }
+
     private JobGroup findGroup(@Nullable LeaderOnlyMethod method) {
         return method == null || method.group() == null ? mainGroup() : method.group();
     }
