@@ -198,14 +198,14 @@ public final class Election implements LeaderElection, AutoCloseable {
      * Stops this election, and releases the leadership so that another node can take over without waiting for the lease
      * to expire. If this election belongs to an {@link ElectionNode}, that node continues with its other elections.
      *
-     * <p>This method first waits for a {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task}, even if the lease
-     * is lost. It then waits up to 5 seconds for the election to stop. Unless it is called from a callback, it waits
+     * <p>This method first waits for a {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task} and for running
+     * scheduled jobs, even if the lease is lost; they share the task's limit, and no further run begins. It then waits up to 5 seconds for the election to stop. Unless it is called from a callback, it waits
      * up to 5 more seconds for the callbacks. It waits even if the calling thread is interrupted. Afterwards this node
      * does not lead, and no callback starts except a pending {@code onRevoked}. May be called more than once; a call
      * before {@link #start} prevents the start.
      *
-     * <p>If the task or one of its stop hooks calls this method, neither the call nor the successor waits for them,
-     * because the call would wait for itself.
+     * <p>If a job, the task or one of its stop hooks calls this method, neither the call nor the successor waits for
+     * that caller, because the call would wait for itself.
      */
     @Override
     public void close() {

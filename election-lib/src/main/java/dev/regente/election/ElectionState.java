@@ -6,6 +6,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.RunningJobs;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.runtime.CallbackThread;
 import java.time.Duration;
@@ -40,6 +41,7 @@ final class ElectionState {
     final Callbacks callbacks;
     final LeaderTaskRunner task;
     final Set<PausableWork> pausableWork = new CopyOnWriteArraySet<>();
+    final RunningJobs jobs = new RunningJobs();
 
     private final BiConsumer<Lead, Duration> giveUp;
     /** Notified when {@link #ownLead}, {@link #leadership} or {@link #leftReason} changes, for {@link #awaitLeader}. */
@@ -257,6 +259,7 @@ final class ElectionState {
 
     private Lead beginLeadership(long token, long untilNanos) {
         Lead lead = new Lead(token, untilNanos);
+        jobs.attachTo(lead);
         OwnLeadership own =
                 new OwnLeadership(lead, new Leadership(Optional.of(self), token, true, false, Instant.now()));
         synchronized (changed) {

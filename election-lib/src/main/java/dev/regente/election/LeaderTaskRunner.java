@@ -23,7 +23,7 @@ final class LeaderTaskRunner {
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** How long a callback's {@code System.exit} waits for the run, which may itself be waiting for that callback. */
-    private static final Duration EXIT_GRACE = Duration.ofSeconds(5);
+    static final Duration EXIT_GRACE = Duration.ofSeconds(5);
 
     private static final int MAX_EXPLAINED_FRAMES = 40;
 
@@ -138,6 +138,11 @@ final class LeaderTaskRunner {
         } finally {
             inCallback = null;
         }
+    }
+
+    /** Returns whether a callback of this election is in {@code System.exit}. */
+    boolean isCallbackExiting() {
+        return callbacks.exitingThreads.get().stream().anyMatch(thread -> thread == inCallback);
     }
 
     /** Returns whether the task still runs although the node has lost the leadership. The node is no candidate then. */

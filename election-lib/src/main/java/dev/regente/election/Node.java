@@ -325,7 +325,7 @@ abstract class Node implements Generation.Owner {
     /** Stops the leader's work in these elections, waits for it, and then runs {@code leave}, which must not block. */
     void afterWork(List<LocalElection> leaving, Runnable leave) {
         Map<LocalElection, WorkPause> pauses = new LinkedHashMap<>();
-        leaving.forEach(each -> pauses.put(each, new WorkPause(each.state, Thread.currentThread())));
+        leaving.forEach(each -> pauses.put(each, WorkPause.beforeLeaving(each.state)));
         try {
             // The event loop must go on renewing the lease, so it cannot wait.
             if (!isOnLoop() && pauses.values().stream().anyMatch(WorkPause::mayBlock)) {

@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import dev.regente.election.LeaderTaskRunner.Ending;
 import dev.regente.election.loop.Log;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,19 +19,33 @@ final class WorkPause {
     private final ElectionState state;
     private final List<PausableWork> others;
     private final Thread requester;
+    private final long beganNanos;
+    /** Whether the node leaves the election. Only then are scheduled jobs held too. */
+    private boolean isLeaving;
 
     /** Pauses the work. That of {@code requester} is not awaited, because it may wait for the result. */
     WorkPause(ElectionState state, Thread requester) {
         this.state = state;
         this.others = List.copyOf(state.pausableWork);
         this.requester = requester;
+        this.beganNanos = state.callbacks.workClock.getAsLong();
         state.task.pause(requester);
         others.forEach(PausableWork::pause);
     }
 
+    /** Pauses the work and the scheduled jobs of an election that the current thread is about to leave. */
+    static WorkPause beforeLeaving(ElectionState state) {
+        state.jobs.pause(Thread.currentThread());
+        WorkPause pause = new WorkPause(state, Thread.currentThread());
+        pause.isLeaving = true;
+        return pause;
+    }
+
     /** Returns whether there may be work to wait for. */
     boolean mayBlock() {
-        return state.task.isRunning() || (!others.isEmpty() && state.holdsLeadership());
+        return state.task.isRunning()
+                || (!others.isEmpty() && state.holdsLeadership())
+                || (isLeaving && !state.jobs.findAwaited().isEmpty());
     }
 
     /** Waits for the work, and returns why the transfer must be refused if it has not ended in time. */
@@ -44,9 +59,22 @@ final class WorkPause {
         await(Ending.STEP_DOWN);
     }
 
-    /** Waits for the task even without a lease, because an exit of the process would cut its clean-up short. */
+    /** Waits for the task and the jobs even without a lease, because an exit of the process would cut them short. */
     void awaitBeforeLeaving() {
         await(Ending.LEAVE);
+        List<String> unfinished = state.jobs.awaitEnd(() -> hasLasted(state.callbacks.taskLimit)
+                || (hasLasted(LeaderTaskRunner.EXIT_GRACE) && state.task.isCallbackExiting()));
+        if (!unfinished.isEmpty()) {
+            LOG.warn(
+                    "The jobs {} are still running, but the wait for them is over, so {}. If the process exits, their runs"
+                            + " count as interrupted. To wait longer, give whileLeader a longer limit",
+                    unfinished,
+                    Ending.LEAVE.outcomeAtLimit);
+        }
+    }
+
+    private boolean hasLasted(Duration time) {
+        return state.callbacks.workClock.getAsLong() - beganNanos >= time.toNanos();
     }
 
     private Optional<String> await(Ending ending) {
@@ -62,6 +90,9 @@ final class WorkPause {
     }
 
     void resume() {
+        if (isLeaving) {
+            state.jobs.resume(requester);
+        }
         others.forEach(PausableWork::resume);
         state.task.resume();
     }

@@ -36,6 +36,11 @@ public final class ExitingThreads {
         return sample;
     }
 
+    /** Returns whether one thread, which may be a virtual one, is exiting now. */
+    static boolean isExiting(Thread thread) {
+        return isShuttingDown() && Arrays.stream(thread.getStackTrace()).anyMatch(ExitingThreads::isExit);
+    }
+
     private static boolean isShuttingDown() {
         try {
             // This removes nothing, because a hook runs only during the shutdown.

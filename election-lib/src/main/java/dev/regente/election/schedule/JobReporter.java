@@ -174,7 +174,7 @@ final class JobReporter implements JobEventListener {
     @Override
     public void onRowRecreated(Run known) {
         LOG.error(
-                "{}: the job's row '{}' has vanished from the store, and was recreated as this instance last saw it, at"
+                "{}: the job's row '{}' has vanished from the store, and was recreated with its last run at"
                         + " {} ({}). The runs up to then are not repeated, even if they were lost with the row. Later"
                         + " runs that another instance has done may be repeated, so check them. Do not delete a job's row",
                 job,

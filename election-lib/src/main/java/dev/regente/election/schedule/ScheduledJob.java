@@ -3,6 +3,7 @@ package dev.regente.election.schedule;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.jdbc.BorrowedConnection;
+import dev.regente.election.loop.RunningJobs;
 import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobSettings;
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
@@ -59,6 +60,12 @@ public final class ScheduledJob {
      */
     private static final long LONGEST_CATCH_UP_MILLIS = 5_000;
 
+    /**
+     * A node that polls regularly knows of all runs that are older than this. So a node that has not been polling
+     * repeats no older ones if the job's row has vanished.
+     */
+    private static final Duration UNSEEN_RUNS = Duration.ofSeconds(15);
+
     private final String name;
     private final Schedule schedule;
     private final JobRows rows;
@@ -76,11 +83,17 @@ public final class ScheduledJob {
 
     private final TransactionRetryDelay failures = new TransactionRetryDelay();
 
+    /** The time of the last poll, or null. Guarded by {@link #polling}. */
+    private @Nullable Instant lastPoll;
+    /** The last token under which this node has polled. Guarded by {@link #polling}. */
+    private long lastToken = SlotKernel.NO_TOKEN;
+
     /** Why this process has stopped the job permanently, or null. */
     private volatile @Nullable String stoppedBecause;
 
     private volatile boolean repeatInterrupted;
     private volatile boolean waitsUntilLate;
+    private volatile boolean isAwaitedElsewhere;
     private volatile int maxCatchUp;
     private volatile BooleanSupplier condition = () -> true;
     private volatile @Nullable RunInProgress running;
@@ -237,6 +250,15 @@ public final class ScheduledJob {
         return this;
     }
 
+    /**
+     * Keeps {@code close()} and {@code stop()} of the election from holding this job and waiting for its run. This is for
+     * frameworks that do both themselves, by a {@link dev.regente.election.PausableWork} and with a limit of their own.
+     */
+    public ScheduledJob awaitedElsewhere() {
+        isAwaitedElsewhere = true;
+        return this;
+    }
+
     /** Declares a former name of the job. The job continues after the last slot that ran under either name. */
     public ScheduledJob renamedFrom(String oldName) {
         rows.setFormerName(Objects.requireNonNull(oldName, "renamedFrom"));
@@ -341,7 +363,10 @@ public final class ScheduledJob {
     /**
      * Runs the slots that are due and that no node has claimed, and returns when their work has ended. Runs nothing if
      * this node does not lead, or while another thread is in this method. Throws no exception, since that would cancel
-     * a periodic task of an executor. A new job has no slots before its creation.
+     * a periodic task of an executor. A new job has no slots before its creation, and none that are more than 15 s older
+     * than the first call of this method.
+     *
+     * <p>While the election is being closed or stopped, no run begins, and the election waits for one that has begun.
      *
      * @return the number of slots that ran
      */
@@ -357,6 +382,7 @@ public final class ScheduledJob {
         } finally {
             lock.abandon();
             polling.unlock();
+            poll.releaseElection();
             if (poll.wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
@@ -376,6 +402,13 @@ public final class ScheduledJob {
         /** Whether the trouble is a failed run, which has been logged already. */
         private boolean isTroubleLogged;
 
+        /** Whether more than {@link #UNSEEN_RUNS} has passed since the poll before this one. */
+        private boolean followsGap;
+        /** Where this poll has registered itself so that the election's {@code close()} waits for it, or null. */
+        private @Nullable RunningJobs awaitedBy;
+
+        private boolean hasWritten;
+
         Poll(LeaderElection election) {
             this.election = election;
         }
@@ -385,6 +418,11 @@ public final class ScheduledJob {
                 return;
             }
             Instant now = clock.readClusterCorrectedTime(election);
+            if (lastPoll == null) {
+                kernel.limitRepetitionTo(now.minus(UNSEEN_RUNS));
+            }
+            followsGap = lastPoll != null && lastPoll.plus(UNSEEN_RUNS).isBefore(now);
+            lastPoll = now;
             JobSettings settings = new JobSettings(
                     work.mode(),
                     repeatInterrupted,
@@ -398,6 +436,10 @@ public final class ScheduledJob {
                     (step = kernel.nextStep(checkLeadershipAndUpdateOverdueCount(now), RunLockDriver.monotonicMillis()))
                             != null; ) {
                 lock.startOrStopHeartbeats();
+                hasWritten |= !(step instanceof Step.Read);
+                if (!hasWritten) {
+                    releaseElection(); // no run has begun, so a store that hangs must not delay a shutdown
+                }
                 if (step instanceof Step.Work slot) {
                     doWork(slot);
                 } else {
@@ -437,7 +479,33 @@ public final class ScheduledJob {
             }
             Optional<Lead> lead = election.lead();
             lead.ifPresentOrElse(any -> overdue.reset(), () -> overdue.update(now, kernel::onLastRunRead));
-            return lead.map(Lead::token).orElse(SlotKernel.NO_TOKEN);
+            if (lead.isEmpty() || !tryHoldElection(lead.get())) {
+                return SlotKernel.NO_TOKEN;
+            }
+            long token = lead.get().token();
+            if (followsGap && lastToken != SlotKernel.NO_TOKEN && lastToken != token) {
+                // This node leads again, and has not watched the runs of the leaders in between.
+                kernel.limitRepetitionTo(now.minus(UNSEEN_RUNS));
+            }
+            lastToken = token;
+            return token;
+        }
+
+        /** Makes the election's {@code close()} wait for this poll. Returns false if it is too late for that. */
+        private boolean tryHoldElection(Lead lead) {
+            RunningJobs jobs = isAwaitedElsewhere ? null : RunningJobs.find(lead);
+            if (jobs == null) {
+                return true;
+            }
+            awaitedBy = jobs;
+            // The election may have been closed since it returned the leadership.
+            return jobs.tryBegin(name) && lead.isValid();
+        }
+
+        void releaseElection() {
+            if (awaitedBy != null) {
+                awaitedBy.end(name);
+            }
         }
 
         private void doWork(Step.Work slot) {

@@ -48,8 +48,15 @@ final class JobCluster {
         }
     }
 
-    /** Starts a node anew, with this schedule. */
+    /** Starts a node anew, with this schedule. Its first poll comes at once, and reads nothing. */
     JobCluster deploy(int node, Schedule schedule) {
+        deployWithoutPoll(node, schedule);
+        jobs.get(node).runsWhile(() -> false).runDue(new LeadOnly(Optional::empty));
+        jobs.get(node).runsWhile(() -> true);
+        return this;
+    }
+
+    JobCluster deployWithoutPoll(int node, Schedule schedule) {
         jobs.put(
                 node,
                 new ScheduledJob(

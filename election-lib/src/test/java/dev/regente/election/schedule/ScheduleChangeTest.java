@@ -24,6 +24,16 @@ class ScheduleChangeTest {
     }
 
     @Test
+    void newScheduleKeepsItsDateIfTheFirstPollIsLate() {
+        nodes.lead(1, 1);
+        nodes.at(120).poll(1);
+        nodes.at(125).deployWithoutPoll(2, Schedule.every(MINUTE, Duration.ofSeconds(30)));
+        nodes.lead(2, 2);
+        nodes.at(200).poll(2);
+        assertThat(nodes.ran).containsExactly("n1 120", "n2 150");
+    }
+
+    @Test
     void slotThatPassedDuringReleaseRunsIfScheduleIsSame() {
         nodes.lead(1, 1);
         nodes.at(120).poll(1);

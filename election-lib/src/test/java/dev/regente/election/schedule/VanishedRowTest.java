@@ -56,6 +56,38 @@ class VanishedRowTest {
         assertThat(nodes.ran).containsExactly("n2 240");
     }
 
+    @ParameterizedTest
+    @CsvSource({"194, n2 180", "195, ''"})
+    void nodeThatPollsOnlyAsLeaderRepeatsAtMost15Seconds(int firstPoll, String repeated) {
+        nodes.at(0).deployWithoutPoll(2, Schedule.every(Duration.ofMinutes(1)));
+        nodes.jobs.get(2).catchesUp(100);
+        nodes.store.rows.clear();
+        nodes.lead(2, 2);
+        nodes.at(firstPoll).poll(2);
+        assertThat(String.join(",", nodes.ran)).isEqualTo(repeated);
+    }
+
+    @Test
+    void formerLeaderThatHasNotPolledSinceRepeatsAtMost15Seconds() {
+        nodes.lead(2, 2);
+        nodes.at(300).poll(2);
+        nodes.ran.clear();
+        nodes.store.rows.clear();
+        nodes.lead(1, 3);
+        nodes.at(310).poll(1);
+        nodes.at(311).poll(1);
+        assertThat(nodes.ran).containsExactly("n1 300");
+    }
+
+    @Test
+    void lateFirstPollCatchesUpEverythingIfTheRowExists() {
+        nodes.at(130).deployWithoutPoll(2, Schedule.every(Duration.ofMinutes(1)));
+        nodes.jobs.get(2).catchesUp(100);
+        nodes.lead(2, 2);
+        nodes.at(290).poll(2);
+        assertThat(nodes.ran).containsExactly("n2 180", "n2 240");
+    }
+
     @Test
     void restoredOlderRowRepeatsTheRunsThatItLost() {
         nodes.store.rows.put("job", new Slot(Instant.ofEpochSecond(60), 1, true));

@@ -2,6 +2,7 @@ package dev.regente.election.schedule.kernel;
 
 import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
 import dev.regente.election.schedule.kernel.JobStateRow.Run;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class JobRowCache {
     private final Map<RowKey, @Nullable JobStateRow> rows = new LinkedHashMap<>();
     private @Nullable Run lastKnownRun;
+    private Instant presumedDoneUntil = Instant.MIN;
 
     /**
      * Returns what the row {@link RowKey#LAST} held when this node last saw it, or null if it never did. This outlasts
@@ -29,7 +31,18 @@ final class JobRowCache {
     void remember(RowKey key, @Nullable JobStateRow row) {
         if (key.equals(RowKey.LAST) && row instanceof Run run) {
             lastKnownRun = run;
+            presumedDoneUntil = Instant.MIN;
         }
+    }
+
+    /** Returns the time up to which other nodes may have run slots that {@link #lastKnownRun} does not show. */
+    Instant presumedDoneUntil() {
+        return presumedDoneUntil;
+    }
+
+    /** Sets {@link #presumedDoneUntil}, until this node next sees the row {@link RowKey#LAST}. */
+    void presumeDoneUntil(Instant time) {
+        presumedDoneUntil = time;
     }
 
     private void put(RowKey key, @Nullable JobStateRow row) {

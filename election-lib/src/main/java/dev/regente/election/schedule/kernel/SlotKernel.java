@@ -13,6 +13,7 @@ import dev.regente.election.schedule.kernel.SlotKernel.State.Working;
 import dev.regente.election.schedule.kernel.Step.Work;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -237,6 +238,14 @@ public final class SlotKernel {
         rows.remember(RowKey.LAST, last);
     }
 
+    /**
+     * Records that this node has not been watching the job's row. If it finds no row now, it runs no slot up to {@code
+     * time}, because other nodes may have done so.
+     */
+    public void limitRepetitionTo(Instant time) {
+        rows.presumeDoneUntil(time);
+    }
+
     /** Returns the failed slot that this leader must retry before any later one, or null. */
     public @Nullable Instant failedSlot() {
         return backoff.failedSlot();
@@ -269,11 +278,16 @@ public final class SlotKernel {
         Run last = (Run) rows.get(RowKey.LAST);
         Run known = rows.lastKnownRun();
         if (last == null && known != null && !removed.contains(JobRule.VANISHED_ROW_IS_RECREATED)) {
-            return createWriteStep(RowKey.LAST, null, known, () -> notices.onRowRecreated(known));
+            List<Instant> unseen = slots.findNewest(known.slot(), presumedDoneUntil(known.slot()), 1);
+            Run recreated = unseen.isEmpty() ? known : new Run(unseen.get(0), known.token(), true);
+            return createWriteStep(RowKey.LAST, null, recreated, () -> notices.onRowRecreated(recreated));
         } else if (last == null || (last.token() == 0 && last.slot().isAfter(poll.now))) {
             // The job is new, or was created by a node whose clock was ahead.
             return createWriteStep(
-                    RowKey.LAST, last, new Run(last == null ? deployedAt() : poll.now, 0, true), () -> {});
+                    RowKey.LAST,
+                    last,
+                    new Run(last == null ? presumedDoneUntil(deployedAt()) : poll.now, 0, true),
+                    () -> {});
         } else if (!last.slot().isAfter(poll.now)
                 || last.token() > token
                 || !(last.done() || poll.settings.shouldRepeatInterrupted())) {
@@ -285,6 +299,12 @@ public final class SlotKernel {
         poll.blockingFutureSlot =
                 read == null && gap == null && last.slot().isAfter(poll.now.plus(FAR_AHEAD)) ? last.slot() : null;
         return gap == null ? read : claimNextSlot(gap, token, millis);
+    }
+
+    /** Returns the time after which a job without a row continues, which is {@code known} or later. */
+    private Instant presumedDoneUntil(Instant known) {
+        Instant presumed = rows.presumedDoneUntil().isAfter(poll.now) ? poll.now : rows.presumedDoneUntil();
+        return presumed.isAfter(known) ? presumed : known;
     }
 
     /** Returns when this node created the job, or the time of the poll if that is earlier. */

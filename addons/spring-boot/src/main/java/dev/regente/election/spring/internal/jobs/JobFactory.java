@@ -186,6 +186,9 @@ public final class JobFactory {
         long created = System.nanoTime();
         long delay = TimeUnit.NANOSECONDS.convert(schedule.initialDelay());
         JobGroup group = method.group();
+        // A new job dates from its first poll, and the scheduler may be late with that. This poll runs nothing.
+        job.runsWhile(() -> false).runDue(groups.mainGroup().election());
+        job.awaitedElsewhere();
         job.runsWhile(() -> !group.runningWork().isPaused() && System.nanoTime() - created >= delay);
         if (group != groups.mainGroup()) {
             job.takesOverWhenLate();

@@ -1,0 +1,245 @@
+package dev.regente.election;
+
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.schedule.Schedule;
+import dev.regente.election.schedule.ScheduledJob;
+import dev.regente.election.schedule.SlotStore;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node waits for a running job before it leaves the election. The clock of that wait moves only when the test says so. */
+class JobShutdownIT {
+    private final AtomicLong clock = new AtomicLong();
+    private final AtomicInteger runs = new AtomicInteger();
+    private final Semaphore mayEnd = new Semaphore(0);
+    private final Store store = new Store();
+    private Election election;
+    private AutoCloseable node;
+
+    private static class Store implements SlotStore {
+        final Map<String, Slot> rows = new ConcurrentHashMap<>();
+
+        @Override
+        public Optional<Slot> read(String job) {
+            return Optional.ofNullable(rows.get(job));
+        }
+
+        @Override
+        public boolean replace(String job, Slot expected, Slot slot) {
+            return expected == null ? rows.putIfAbsent(job, slot) == null : rows.replace(job, expected, slot);
+        }
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        mayEnd.release(1000);
+        if (node != null) {
+            node.close();
+        }
+    }
+
+    private static ElectionBuilder builder() {
+        return SingleNode.builder("jobs").volatileData().withoutWarmUp();
+    }
+
+    private void start(ElectionBuilder builder) throws Exception {
+        election = builder.build();
+        node = election;
+        election.local().state.callbacks.workClock = clock::get;
+        election.start();
+        await(election::isLeader);
+    }
+
+    private static ScheduledJob createJob(String name, SlotStore slots, ScheduledJob.Work work) {
+        return ScheduledJob.of(name, Schedule.every(Duration.ofMillis(1)), slots, work);
+    }
+
+    private ScheduledJob createBlockingJob() {
+        return createJob("report", store, (slot, token) -> {
+            runs.incrementAndGet();
+            mayEnd.acquire();
+        });
+    }
+
+    private static CompletableFuture<Void> inBackground(Runnable work) {
+        return CompletableFuture.runAsync(work, task -> new Thread(task).start());
+    }
+
+    private CompletableFuture<Void> beginRun(ScheduledJob job) {
+        CompletableFuture<Void> run = inBackground(() -> await(() -> job.runDue(election) > 0));
+        await(() -> runs.get() == 1);
+        return run;
+    }
+
+    /** Begins to close, and returns when no other run can begin any more. */
+    private CompletableFuture<Void> beginClose(Runnable close) {
+        ScheduledJob other = createJob("other", store, (slot, token) -> {});
+        await(() -> other.runDue(election) > 0);
+        CompletableFuture<Void> closed = inBackground(close);
+        await(() -> {
+            Thread.sleep(5); // a slot becomes due
+            return other.runDue(election) == 0;
+        });
+        return closed;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"close", "stop", "named election", "node"})
+    void leadershipLastsUntilTheSlotIsDone(String ending) throws Exception {
+        Runnable close;
+        if (ending.equals("close") || ending.equals("stop")) {
+            start(builder());
+            close = ending.equals("stop") ? election::stop : election::close;
+        } else {
+            ElectionNode many = builder().buildNode().start();
+            node = many;
+            election = many.election("duty").open();
+            election.local().state.callbacks.workClock = clock::get;
+            await(election::isLeader);
+            close = ending.equals("node") ? many::close : election::close;
+        }
+        CompletableFuture<Void> run = beginRun(createBlockingJob());
+        CompletableFuture<Void> closed = beginClose(close);
+        assertThat(election.isLeader()).isTrue();
+        assertThat(closed).isNotDone();
+        mayEnd.release();
+        await(closed::isDone);
+        assertThat(store.rows.get("report").done()).isTrue();
+        await(run::isDone);
+        assertThat(runs).hasValue(1);
+    }
+
+    @Test
+    void jobsRunAgainAfterARestart() throws Exception {
+        start(builder());
+        election.stop();
+        election.start();
+        ScheduledJob job = createJob("report", store, (slot, token) -> runs.incrementAndGet());
+        await(() -> job.runDue(election) > 0);
+        assertThat(runs).hasPositiveValue();
+    }
+
+    @Test
+    void jobAndTaskShareOneDeadlineAndAreAwaitedOnce() throws Exception {
+        CompletableFuture<Void> isStopped = new CompletableFuture<>();
+        start(builder().whileLeader(lead -> {
+            lead.onStop(() -> isStopped.complete(null));
+            runs.incrementAndGet();
+            mayEnd.acquireUninterruptibly();
+        }));
+        await(() -> runs.compareAndSet(1, 0));
+        CompletableFuture<Void> run = beginRun(createBlockingJob());
+        CompletableFuture<Void> stopped = beginClose(election::stop);
+        await(isStopped::isDone);
+        clock.addAndGet(Callbacks.TASK_LIMIT.toNanos());
+        await(stopped::isDone);
+        await(inBackground(election::close)::isDone);
+        assertThat(run).isNotDone();
+    }
+
+    @Test
+    void stepDownDoesNotWaitButALaterCloseDoes() throws Exception {
+        start(builder());
+        var unused = beginRun(createBlockingJob());
+        election.stepDown(SingleNode.LEASE);
+        await(() -> !election.isLeader());
+        Thread closer = new Thread(election::close);
+        closer.start();
+        await(() -> Arrays.toString(closer.getStackTrace()).contains("RunningJobs.awaitEnd"));
+        mayEnd.release();
+        await(() -> !closer.isAlive());
+        assertThat(store.rows.get("report").done()).isTrue();
+    }
+
+    @Test
+    void jobThatAFrameworkAwaitsIsNotAwaitedAgain() throws Exception {
+        start(builder());
+        CompletableFuture<Void> run = beginRun(createBlockingJob().awaitedElsewhere());
+        await(inBackground(election::close)::isDone);
+        assertThat(run).isNotDone();
+    }
+
+    @Test
+    void pollThatHangsInAReadIsNotAwaited() throws Exception {
+        start(builder());
+        Store hanging = new Store() {
+            @Override
+            public Optional<Slot> read(String job) {
+                runs.incrementAndGet();
+                mayEnd.acquireUninterruptibly();
+                return super.read(job);
+            }
+        };
+        ScheduledJob job = createJob("report", hanging, (slot, token) -> {});
+        CompletableFuture<Void> poll = inBackground(() -> job.runDue(election));
+        await(() -> runs.get() == 1);
+        await(inBackground(election::close)::isDone);
+        mayEnd.release(1000);
+        await(poll::isDone);
+        assertThat(hanging.rows).isEmpty();
+    }
+
+    @Test
+    void jobThatClosesDoesNotWaitForItself() throws Exception {
+        start(builder());
+        await(beginRun(createJob("report", store, (slot, token) -> {
+            runs.incrementAndGet();
+            election.close();
+        }))::isDone);
+        assertThat(election.isLeader()).isFalse();
+    }
+
+    /** Its job or a callback exits, and its shutdown hook would wait for the job for an hour. */
+    static final class ExitingJob {
+        public static void main(String[] arguments) throws Exception {
+            Election election = builder()
+                    .whileLeader(lead -> {}, Duration.ofHours(1))
+                    .onRevoked((lead, reason) -> exitIf(reason == RevokeReason.STEPPED_DOWN))
+                    .build()
+                    .start();
+            Runtime.getRuntime().addShutdownHook(new Thread(election::close));
+            ScheduledJob job = createJob("report", new Store(), (slot, token) -> {
+                exitIf(arguments[0].equals("job"));
+                election.stepDown(SingleNode.LEASE);
+                new Semaphore(0).acquire();
+            });
+            await(() -> job.runDue(election) > 0);
+        }
+
+        private static void exitIf(boolean condition) {
+            if (condition) {
+                System.exit(3);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"job", "callback"})
+    void exitIsNotHeldUpByTheJob(String caller) throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String path =
+                System.getProperty("java.class.path") + File.pathSeparator + System.getProperty("jdk.module.path", "");
+        Process process = new ProcessBuilder(
+                        java, "-XX:TieredStopAtLevel=1", "-cp", path, ExitingJob.class.getName(), caller)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        node = process::destroyForcibly;
+        await(() -> !process.isAlive());
+        assertThat(process.exitValue()).isEqualTo(3);
+    }
+}
