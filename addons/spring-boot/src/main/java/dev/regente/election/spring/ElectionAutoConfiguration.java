@@ -151,9 +151,12 @@ public class ElectionAutoConfiguration {
     /** Creates the bean that decides when to step down after a listener of {@code Elected} has failed. */
     @Bean
     ElectedListenerFailures regenteListenerFailures(
-            ObjectProvider<Election> election, ObjectProvider<ElectionMetrics> metrics) {
+            ObjectProvider<Election> election,
+            ObjectProvider<LeaderOnlyComponents> components,
+            ObjectProvider<ElectionMetrics> metrics) {
         return new ElectedListenerFailures(
                 () -> StepDowns.makeWay(election.getObject()),
+                () -> components.stream().anyMatch(LeaderOnlyComponents::hasComponents),
                 () -> metrics.forEach(each -> each.callbackFailed("onElected")));
     }
 

@@ -19,6 +19,7 @@ import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -77,7 +78,7 @@ class UnfitLeaderIT {
         try (CapturedLog log = new CapturedLog()) {
             var context = start(FailingListener.class, Outbox.class, Scheduling.class, HealthForBoot3.class);
             await(() -> context.getBean(FailingListener.class).failures.get() >= 2);
-            await(() -> log.text().contains("steps down in 1 min"));
+            await(() -> log.text().contains("steps down in 2 s"));
             Outbox outbox = context.getBean(Outbox.class);
             int before = outbox.runs();
             await(() -> outbox.runs() > before + 2);
@@ -89,6 +90,60 @@ class UnfitLeaderIT {
                     .containsEntry(
                             "electedListenerFailed", "java.lang.IllegalStateException: the chat service is down");
             assertThat(log.text()).contains("the chat service is down").doesNotContain("run nowhere");
+        }
+    }
+
+    @LeaderOnly
+    static class Feed implements Lifecycle {
+        private volatile boolean isRunning;
+
+        @Override
+        public void start() {
+            isRunning = true;
+        }
+
+        @Override
+        public void stop() {
+            isRunning = false;
+        }
+
+        @Override
+        public boolean isRunning() {
+            return isRunning;
+        }
+    }
+
+    @Test
+    void instanceWithAComponentWaitsAMinuteBeforeItStepsDown() {
+        try (CapturedLog log = new CapturedLog()) {
+            start(FailingListener.class, Feed.class);
+            await(() -> log.text().contains("steps down in"));
+            assertThat(log.text()).contains("steps down in 1 min");
+        }
+    }
+
+    static class FailingAudit extends FailingListener {
+        volatile boolean isElected;
+
+        @Override
+        void announce() {
+            isElected = true;
+        }
+
+        @EventListener(LeadershipEvent.Revoked.class)
+        void record() {
+            throw new IllegalStateException("the audit table is down");
+        }
+    }
+
+    @Test
+    void failedListenerOfRevokedIsLoggedWithItsConsequence() {
+        try (CapturedLog log = new CapturedLog()) {
+            var context = start(FailingAudit.class);
+            await(() -> context.getBean(FailingAudit.class).isElected);
+            context.getBean(Election.class).stepDown(Duration.ofMinutes(10));
+            await(() -> log.text().contains("later listeners may not have been called"));
+            await(() -> context.getBean(FailingAudit.class).failures.get() == 1);
         }
     }
 

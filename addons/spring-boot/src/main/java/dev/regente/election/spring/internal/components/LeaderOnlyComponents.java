@@ -68,6 +68,11 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
         return finder.components().stream().map(LeaderOnlyComponent::name).toList();
     }
 
+    /** Returns whether the application has any component. */
+    public boolean hasComponents() {
+        return !finder.components().isEmpty();
+    }
+
     /** Makes the watcher thread check the leadership now. Does not block. */
     public void wakeWatcher() {
         changes.release();
@@ -109,7 +114,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     @Override
     public void start() {
         running = true;
-        if (!componentNames().isEmpty()) {
+        if (hasComponents()) {
             if (elections.getIfAvailable() == null) {
                 throw SettingException.noElection("the components " + componentNames());
             }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
@@ -23,24 +24,40 @@ import org.springframework.core.NestedExceptionUtils;
  */
 public final class ElectedListenerFailures {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
-    private static final Duration FIRST_DELAY = Duration.ofMinutes(1);
-    private static final Duration LONGEST_DELAY = Duration.ofDays(1);
+    private static final Delays SHORT = new Delays(Duration.ofSeconds(2), Duration.ofMinutes(1));
+    /** The delays of an instance with components, which protect the queues of its listener containers. */
+    private static final Delays LONG = new Delays(Duration.ofMinutes(1), Duration.ofDays(1));
+
     private static final int MAX_TEXT = 300;
 
+    private record Delays(Duration first, Duration longest) {
+        Duration after(@Nullable Duration previous) {
+            return previous == null ? first : Collections.min(List.of(previous.multipliedBy(2), longest));
+        }
+    }
+
     private final Runnable stepDown;
+    private final BooleanSupplier hasComponents;
     private final Runnable countFailure;
     private final Function<Duration, CompletableFuture<?>> timers;
-    private Duration delay = FIRST_DELAY;
+    /** The last delay that has run out since the listeners last succeeded, or null. */
+    private volatile @Nullable Duration lastDelay;
+
     private @Nullable CompletableFuture<?> timer;
     private volatile @Nullable String failure;
 
     /** Creates the rule. {@code countFailure} counts in the metrics a failure that the election does not see. */
-    public ElectedListenerFailures(Runnable stepDown, Runnable countFailure) {
-        this(stepDown, countFailure, time -> new CompletableFuture<>()
+    public ElectedListenerFailures(Runnable stepDown, BooleanSupplier hasComponents, Runnable countFailure) {
+        this(stepDown, hasComponents, countFailure, time -> new CompletableFuture<>()
                 .completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS));
     }
 
-    ElectedListenerFailures(Runnable stepDown, Runnable countFailure, Function<Duration, CompletableFuture<?>> timers) {
+    ElectedListenerFailures(
+            Runnable stepDown,
+            BooleanSupplier hasComponents,
+            Runnable countFailure,
+            Function<Duration, CompletableFuture<?>> timers) {
+        this.hasComponents = hasComponents;
         this.stepDown = stepDown;
         this.countFailure = countFailure;
         this.timers = timers;
@@ -51,7 +68,7 @@ public final class ElectedListenerFailures {
         try {
             listeners.run();
             failure = null;
-            delay = FIRST_DELAY;
+            lastDelay = null;
         } catch (Throwable e) {
             boolean isFirst = failure == null;
             failure = NestedExceptionUtils.getMostSpecificCause(e).toString();
@@ -63,19 +80,20 @@ public final class ElectedListenerFailures {
     }
 
     private void stepDownLater(Lead lead, Throwable thrown) {
+        Duration delay = (hasComponents.getAsBoolean() ? LONG : SHORT).after(lastDelay);
         LOG.error(
                 "a listener of LeadershipEvent.Elected has failed again. This instance runs its other work, and steps"
-                        + " down in {} min to let another instance try",
-                delay.toMinutes(),
+                        + " down in {} to let another instance try",
+                delay.toMinutes() == 0 ? delay.toSeconds() + " s" : delay.toMinutes() + " min",
                 thrown);
         timer = timers.apply(delay);
         var unused = timer.thenRun(() -> {
             if (lead.isValid()) {
+                lastDelay = delay;
                 LOG.warn("this instance steps down, because its listener of LeadershipEvent.Elected has failed");
                 stepDown.run();
             }
         });
-        delay = Collections.min(List.of(delay.multipliedBy(2), LONGEST_DELAY));
         countFailure.run();
     }
 

@@ -3,6 +3,8 @@ package dev.regente.election.spring.internal.node;
 import dev.regente.election.Lead;
 import dev.regente.election.Leadership;
 import dev.regente.election.RevokeReason;
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.spring.LeaderOnly;
 import dev.regente.election.spring.LeadershipEvent;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,8 @@ import org.springframework.context.event.ContextClosedEvent;
  * {@code Elected}.
  */
 public final class LeadershipEventPublisher implements ApplicationListener<ContextClosedEvent> {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
+
     private final ApplicationContext context;
     /** The leadership for which {@code Elected} has been published and {@code Revoked} has not. */
     private final AtomicReference<@Nullable Lead> announced = new AtomicReference<>();
@@ -34,7 +38,16 @@ public final class LeadershipEventPublisher implements ApplicationListener<Conte
 
     public void publishRevoked(Lead lead, RevokeReason reason) {
         if (announced.compareAndSet(lead, null)) {
-            context.publishEvent(new LeadershipEvent.Revoked(lead, reason));
+            try {
+                context.publishEvent(new LeadershipEvent.Revoked(lead, reason));
+            } catch (Throwable e) {
+                LOG.error(
+                        "a listener of LeadershipEvent.Revoked has failed, so later listeners may not have been called,"
+                                + " and the work that they stop may still run. Put such work in a @LeaderOnly component."
+                                + " Cause: {}",
+                        e.toString());
+                throw e;
+            }
         }
     }
 

@@ -6,18 +6,18 @@ import dev.regente.election.Lead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** "fails" and "works" are elections. A number is a delay in minutes, which passes at "waits". */
+/** "fails" and "works" are elections. A number is a delay in seconds, which passes at "waits". */
 class ElectedListenerFailuresTest {
     private final List<String> events = new ArrayList<>();
     private CompletableFuture<Void> timer = new CompletableFuture<>();
     private boolean leads;
+    private boolean hasComponents;
     private final ElectedListenerFailures failures =
-            new ElectedListenerFailures(() -> events.add("steps-down"), () -> {}, delay -> {
-                events.add(Long.toString(delay.toMinutes()));
+            new ElectedListenerFailures(() -> events.add("steps-down"), () -> hasComponents, () -> {}, delay -> {
+                events.add(Long.toString(delay.toSeconds()));
                 timer = new CompletableFuture<>();
                 return timer;
             });
@@ -26,10 +26,11 @@ class ElectedListenerFailuresTest {
     @CsvSource({
         "works waits, ''",
         "fails, throws",
-        "fails fails waits fails waits fails, throws 1 steps-down 2 steps-down 4",
-        "fails fails fails works waits fails fails, throws 1 2 throws 1",
-        "fails fails expires waits, throws 1",
-        "fails fails works waits, throws 1"
+        "fails fails waits fails waits fails, throws 2 steps-down 4 steps-down 8",
+        "fails fails waits fails works waits fails fails, throws 2 steps-down 4 throws 2",
+        "fails fails fails expires waits fails, throws 2 2 2",
+        "fails fails expires waits, throws 2",
+        "fails fails works waits, throws 2"
     })
     void stepsDownAtOnceAndThenAfterAGrowingDelay(String steps, String expected) {
         for (String step : steps.split(" ", -1)) {
@@ -42,12 +43,17 @@ class ElectedListenerFailuresTest {
         assertThat(String.join(" ", events)).isEqualTo(expected);
     }
 
-    @Test
-    void delayEndsAtOneDay() {
+    @ParameterizedTest
+    @CsvSource({"false, throws 2 4 8 16 32 60 60, 60 60", "true, throws 60 120 240, 61440 86400 86400 86400"})
+    void delayEndsAtOneMinuteOrWithComponentsAtOneDay(boolean withComponents, String first, String last) {
+        hasComponents = withComponents;
         for (int i = 0; i < 15; i++) {
             elect(true);
+            timer.complete(null);
         }
-        assertThat(events).endsWith("1024", "1440", "1440", "1440");
+        assertThat(String.join(" ", events).replace(" steps-down", ""))
+                .startsWith(first)
+                .endsWith(last);
     }
 
     private void elect(boolean fails) {
