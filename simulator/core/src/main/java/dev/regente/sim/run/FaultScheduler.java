@@ -65,6 +65,7 @@ final class FaultScheduler implements Checker {
     private final List<Fault> randomFaults = new ArrayList<>();
     private final List<Timed> timed = new ArrayList<>();
     private final List<Applied> applied = new ArrayList<>();
+    private final List<LeaderTargetObserver> observers = new ArrayList<>();
     private long lastFaultNanos;
     /** Says what happens at {@link #lastFaultNanos}; null if there is no fault. */
     private Supplier<String> lastFault;
@@ -167,6 +168,10 @@ final class FaultScheduler implements Checker {
         return effects.hasLastingImpairment();
     }
 
+    void addObserver(LeaderTargetObserver observer) {
+        observers.add(observer);
+    }
+
     void schedule(List<Fault> faults) {
         if (faults.stream().anyMatch(FaultScheduler::restoresDisks)) {
             simulation.keepDiskHistory();
@@ -213,6 +218,10 @@ final class FaultScheduler implements Checker {
      * @param scheduled the fault as the scenario lists it, which may wrap {@code fault} in a condition or a random time
      */
     private void apply(Fault scheduled, Fault fault, Choices.Stream choices) {
+        if (fault.namesLeader()) {
+            effects.findCurrentLeader()
+                    .ifPresent(leader -> observers.forEach(each -> each.onLeaderTargeted(leader, simulation.now())));
+        }
         FaultEffect effect = effects.apply(fault, choices);
         if (!(legacy && fault instanceof Fault.Restart && fault.target() == Target.Then.ALL)) {
             applied.add(new Applied(scheduled, effect));

@@ -286,6 +286,9 @@ public final class ScenarioRun {
             if (each instanceof IntermediateHashes.Recorder recorder) {
                 recorder.attachTo(simulation);
             }
+            if (each instanceof LeaderTargetObserver observer) {
+                run.scheduledFaults.addObserver(observer);
+            }
             simulation.watch(each);
         }
         moves.forEach(move -> move.runAndApply(simulation, run.systemRun, scenario.untilNanos()));

@@ -3,10 +3,10 @@ package dev.regente.sim.cli;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
-import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.replay.Replay;
+import dev.regente.sim.run.LeaderTargetObserver;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.NodeLabels;
@@ -24,9 +24,9 @@ import java.util.TreeSet;
  * Observes a run and summarizes it in a few lines, which show leader changes and the failures of nodes and links. If
  * the run ends without a leader, the summary also explains why.
  */
-final class RunTimeline implements Checker {
+final class RunTimeline implements LeaderTargetObserver {
     private static final int MAX_LINES = 14;
-    /** The number of nodes up to which network partitions are shown. With more nodes, the lines would be unreadable. */
+    /** The number of nodes up to which cut links are shown. With more nodes, the lines would be unreadable. */
     private static final int MAX_NODES = 30;
 
     private record Line(long atNanos, String text) {}
@@ -37,8 +37,13 @@ final class RunTimeline implements Checker {
     private final Set<NodeId> leaders = new TreeSet<>();
     // When each node's lease expires, measured on that node's own clock.
     private final Map<NodeId, Long> leases = new TreeMap<>();
-    private List<List<NodeId>> groups;
-    private int voters;
+    private World lastWorld;
+    private CutLinks cutLinks = CutLinks.NONE;
+    private CutLinks describedLinks = CutLinks.NONE;
+    private long linksChangedNanos;
+    // The node that the word "leader" has last meant in a fault, and when.
+    private NodeId targeted;
+    private long targetedNanos = -1;
     private int omitted;
 
     RunTimeline(Scenario scenario) {
@@ -51,26 +56,35 @@ final class RunTimeline implements Checker {
     }
 
     @Override
+    public void onLeaderTargeted(NodeId leader, long atNanos) {
+        addLinesOfLinks();
+        targeted = leader;
+        targetedNanos = atNanos;
+    }
+
+    @Override
     public void after(Occurrence o, World world) {
+        lastWorld = world;
+        if (o.kind() != Occurrence.Kind.NETWORK || o.atNanos() != linksChangedNanos) {
+            addLinesOfLinks();
+        }
         switch (o.kind()) {
             case CRASHED -> {
                 leaders.remove(o.node());
                 leases.remove(o.node());
                 addLine(o, formatNode(o.node()) + " crashes");
-                updatePartitions(o, world);
             }
             case STARTED -> {
                 if (o.atNanos() > 0) {
                     addLine(o, formatNode(o.node()) + " starts again");
                 }
-                updatePartitions(o, world);
             }
             case PAUSED -> addLine(o, formatNode(o.node()) + " is paused");
             case RESUMED -> {
                 String leading = isActiveLeader(o.node(), world) ? " and leads" + describeOtherLeaders(o, world) : "";
                 addLine(o, formatNode(o.node()) + " resumes" + leading);
             }
-            case NETWORK -> updatePartitions(o, world);
+            case NETWORK -> onLinksChanged(world);
             case DISK -> {
                 if (o.detail().startsWith("disk returns")) {
                     addLine(o, formatNode(o.node()) + ": " + o.detail());
@@ -84,13 +98,10 @@ final class RunTimeline implements Checker {
         }
     }
 
-    /** A paused node neither reports that its lease has expired, nor helps to form a majority. */
+    /** A paused node does not report that its lease has expired. */
     @Override
     public void atEnd(World world) {
         leaders.removeIf(node -> hasLeaseExpired(node, world));
-        if (groups != null) {
-            groups.forEach(group -> group.removeIf(world::isPaused));
-        }
     }
 
     private void onNotice(Occurrence o, Notice notice, World world) {
@@ -127,51 +138,35 @@ final class RunTimeline implements Checker {
     }
 
     private void addLine(Occurrence o, String text) {
+        addLine(o.atNanos(), text);
+    }
+
+    private void addLine(long atNanos, String text) {
         if (lines.size() == MAX_LINES) {
             omitted++;
         } else {
-            lines.add(new Line(o.atNanos(), text));
+            lines.add(new Line(atNanos, text));
         }
     }
 
-    /** Finds the groups of connected running nodes, and adds a line if the network splits or heals. */
-    private void updatePartitions(Occurrence o, World world) {
-        if (world.nodes().size() > MAX_NODES) {
-            return;
+    /** A fault cuts its links one after the other, so the change is complete only when another event follows. */
+    private void onLinksChanged(World world) {
+        if (world.nodes().size() <= MAX_NODES) {
+            cutLinks = new CutLinks(world, labels);
+            linksChangedNanos = world.now();
         }
-        List<NodeId> rest =
-                new ArrayList<>(world.nodes().stream().filter(world::isUp).toList());
-        voters = world.nodes().size();
-        List<List<NodeId>> now = new ArrayList<>();
-        while (!rest.isEmpty()) {
-            List<NodeId> group = new ArrayList<>(List.of(rest.remove(0)));
-            for (int i = 0; i < group.size(); i++) {
-                NodeId member = group.get(i);
-                List<NodeId> neighbours = rest.stream()
-                        .filter(other -> world.passes(member, other) && world.passes(other, member))
-                        .toList();
-                group.addAll(neighbours);
-                rest.removeAll(neighbours);
-            }
-            now.add(group);
-        }
-        boolean split = now.size() > 1;
-        if (groups != null && split != groups.size() > 1) {
-            addLine(
-                    o,
-                    split
-                            ? "the network splits: "
-                                    + now.stream().map(this::toNodeNumbers).toList()
-                            : "the partition heals");
-        }
-        groups = now;
     }
 
-    private List<Integer> toNodeNumbers(List<NodeId> nodes) {
-        return nodes.stream().map(labels::labelOf).sorted().toList();
+    private void addLinesOfLinks() {
+        if (cutLinks != describedLinks) {
+            String cause = targetedNanos == linksChangedNanos ? " (the leader is " + formatNode(targeted) + ")" : "";
+            cutLinks.describeChange(describedLinks, cause).forEach(text -> addLine(linksChangedNanos, text));
+            describedLinks = cutLinks;
+        }
     }
 
     void print(RunPrinter printer) {
+        addLinesOfLinks();
         PrintWriter out = printer.out();
         for (Line line : lines) {
             out.printf("%9s s  %s%n", printer.formatSeconds(line.atNanos()), printer.translate(line.text()));
@@ -198,9 +193,15 @@ final class RunTimeline implements Checker {
      * not need a majority.
      */
     private String describeMissingMajority() {
-        if (!majority || groups == null) {
+        if (!majority || lastWorld == null || lastWorld.nodes().size() > MAX_NODES) {
             return "";
         }
+        List<List<NodeId>> groups = CutLinks.groupConnected(
+                lastWorld.nodes().stream()
+                        .filter(node -> lastWorld.isUp(node) && !lastWorld.isPaused(node))
+                        .toList(),
+                (one, other) -> lastWorld.passes(one, other) && lastWorld.passes(other, one));
+        int voters = lastWorld.nodes().size();
         int needed = voters / 2 + 1;
         int running = groups.stream().mapToInt(List::size).sum();
         int largest = groups.stream().mapToInt(List::size).max().orElse(0);

@@ -48,6 +48,32 @@ class RunTimelineTest {
                 .contains("are needed");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodes: 5 | { at: 2s, cut: leader--any }, { at: 4s, cut: leader--any, for: 1s } | 2.000 s  the network splits: [[1, 2, 3, 4], [5]] (the leader is node 5); 4.000 s  the network splits: [[1, 2, 3], [4], [5]] (the leader is node 4); 5.000 s  links are repaired: 1--4, 2--4, 3--4
+            nodes: 3 | { at: 2s, partition: [[3], [1, 2]] }, { at: 3s, crash: 3, for: 1s }, { at: 5s, heal: all } | 2.000 s  the network splits: [[1, 2], [3]]; 5.000 s  the partition heals
+            nodes: 3 | { at: 2s, cut: leader->any, for: 1s }          | 2.000 s  links are cut in one direction: 3->any (the leader is node 3); 3.000 s  links are repaired in one direction: 3->any
+            nodes: 3 | { at: 2s, cut: any->1 }, { at: 3s, cut: 3->2 } | 2.000 s  links are cut in one direction: any->1; 3.000 s  links are cut in one direction: 3->2
+            nodes: 3 | { at: 0s, partition: [[1], [2]] }, { at: 2s, cut: 1--2, for: 1s }, { at: 6s, heal: all } | 0.000 s  links are cut: 1--2; 6.000 s  links are repaired: 1--2
+            nodes: 3 | { at: 1s, heal: all }, { at: 2s, clog: 1--2, for: 1s }, { at: 4s, cut: 1--3 } | 4.000 s  links are cut: 1--3
+            ids: [0, 1, 2], safety: classic | { at: 2s, cut: leader->0 } | 2.000 s  links are cut in one direction: 2->0 (the leader is node 2)
+            """)
+    void eachChangeOfTheLinksHasOneLineInBothLanguages(String cluster, String faults, String lines) throws IOException {
+        String scenario = Files.writeString(
+                        folder.resolve("links.yaml"),
+                        "until: 6s\ncluster: { %s }\nfaults: [%s]".formatted(cluster, faults))
+                .toString();
+        String[] expected = lines.split("; ", -1);
+
+        assertThat(sim("run", scenario).lines().map(String::strip))
+                .filteredOn(line -> line.matches("\\S+ s  (?!node).*"))
+                .containsExactly(expected);
+        assertThat(sim("run", scenario, "--lang=pt").lines())
+                .filteredOn(line -> line.matches(" *\\S+ s  (?!o nó).*"))
+                .hasSameSizeAs(expected)
+                .noneMatch(line -> line.matches(".*(the|links|node) .*"));
+    }
+
     @Test
     void timelineShowsTwoLeadersAtOnce() {
         assertThat(sim("run", "a-partition-makes-two-leaders")).contains("node 2 leads, at the same time as node 5");
