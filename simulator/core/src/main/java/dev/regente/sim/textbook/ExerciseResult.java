@@ -19,6 +19,7 @@ import java.util.Map;
  * @param latencyNanos the network delay if it is the same for all messages; otherwise 0
  * @param unfinished whether messages were still in transit when the run ended
  * @param endless a step for each message that goes round a ring for ever
+ * @param overlaps each group of {@code rivals} that led at one moment, unless it is part of a larger such group
  */
 public record ExerciseResult(
         List<Integer> leaders,
@@ -30,7 +31,34 @@ public record ExerciseResult(
         List<Long> turnaroundNanos,
         long latencyNanos,
         boolean unfinished,
-        List<Round.Step> endless) {
+        List<Round.Step> endless,
+        List<List<Integer>> overlaps) {
+
+    /** Creates the result of a run in which all rivals led at one moment. */
+    public ExerciseResult(
+            List<Integer> leaders,
+            List<Integer> dissenters,
+            List<Integer> rivals,
+            Map<String, Long> sent,
+            long delivered,
+            long routine,
+            List<Long> turnaroundNanos,
+            long latencyNanos,
+            boolean unfinished,
+            List<Round.Step> endless) {
+        this(
+                leaders,
+                dissenters,
+                rivals,
+                sent,
+                delivered,
+                routine,
+                turnaroundNanos,
+                latencyNanos,
+                unfinished,
+                endless,
+                rivals.isEmpty() ? List.of() : List.of(rivals));
+    }
 
     /** Creates the result of a run in which no message goes round for ever. */
     public ExerciseResult(

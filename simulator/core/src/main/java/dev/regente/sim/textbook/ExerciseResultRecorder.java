@@ -34,6 +34,7 @@ public final class ExerciseResultRecorder implements Checker {
     private final long latencyNanos;
     private final Map<String, Long> sent = new LinkedHashMap<>();
     private final Set<NodeId> rivals = new TreeSet<>();
+    private final List<List<NodeId>> overlaps = new ArrayList<>();
     private final List<Long> turnarounds = new ArrayList<>();
     private final RingTrips trips;
     private final long timeoutNanos;
@@ -146,7 +147,15 @@ public final class ExerciseResultRecorder implements Checker {
         // The last message may be one to a crashed node, as when a winner tells all others.
         decided |= ofUserKernel && arrives && inTransit == 0 && view.agreedLeader(now) != null;
         if (elected && view.leaders(now).size() > 1) {
-            rivals.addAll(view.leaders(now));
+            recordOverlap(view.leaders(now));
+        }
+    }
+
+    private void recordOverlap(List<NodeId> leaders) {
+        rivals.addAll(leaders);
+        if (overlaps.stream().noneMatch(earlier -> earlier.containsAll(leaders))) {
+            overlaps.removeIf(leaders::containsAll);
+            overlaps.add(leaders);
         }
     }
 
@@ -206,7 +215,8 @@ public final class ExerciseResultRecorder implements Checker {
                 lastIsOpen && !turnarounds.isEmpty() ? turnarounds.subList(0, turnarounds.size() - 1) : turnarounds,
                 latencyNanos,
                 isUnfinished(),
-                endless);
+                endless,
+                overlaps.stream().map(this::toLabels).toList());
     }
 
     /** Returns whether a message is in transit, or one was sent so recently that a timer may still cause the next. */

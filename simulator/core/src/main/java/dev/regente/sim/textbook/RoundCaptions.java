@@ -18,6 +18,7 @@ import java.util.Set;
  * brackets enclose its forms for elections that the highest and the smallest id wins.
  */
 public record RoundCaptions(boolean portuguese, boolean smallestWins) {
+    private static final int MAX_OVERLAPS = 3;
     private static final int MAX_LISTED = 16;
 
     /** Creates the captions of an election that the highest id wins. */
@@ -247,11 +248,19 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
             problems.add(
                     formatList(answer.dissenters()) + verb + answer.leaders().get(0));
         }
-        if (!answer.rivals().isEmpty()) {
-            problems.add(formatList(answer.rivals())
-                    + localize(" led at the same time for a while", " chegaram a liderar ao mesmo tempo"));
+        if (!answer.overlaps().isEmpty()) {
+            problems.add(describeOverlaps(answer.overlaps()));
         }
         return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
+    }
+
+    private String describeOverlaps(List<List<Integer>> overlaps) {
+        StringBuilder text = new StringBuilder(formatList(overlaps.get(0)))
+                .append(localize(" led at the same time for a while", " chegaram a liderar ao mesmo tempo"));
+        for (List<Integer> later : overlaps.subList(1, Math.min(overlaps.size(), MAX_OVERLAPS))) {
+            text.append(localize(", then ", ", depois ")).append(formatList(later));
+        }
+        return text + (overlaps.size() > MAX_OVERLAPS ? localize(", and so on", ", e assim por diante") : "");
     }
 
     private String describeMessages(ExerciseResult answer) {

@@ -205,6 +205,21 @@ class TextbookExerciseRunnerTest {
                 .contains(problem);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodes: 3, down: [2, 3] | {at: 20ms, restart: 2}, {at: 40ms, restart: 3} | 1 and 2 led at the same time for a while, then 2 and 3 | 1 e 2 chegaram a liderar ao mesmo tempo, depois 2 e 3
+            nodes: 5, down: [2, 3, 4, 5] | {at: 20ms, restart: 2}, {at: 40ms, restart: 3}, {at: 60ms, restart: 4}, {at: 80ms, restart: 5} | 1 and 2 led at the same time for a while, then 2 and 3, then 3 and 4, and so on | 1 e 2 chegaram a liderar ao mesmo tempo, depois 2 e 3, depois 3 e 4, e assim por diante
+            nodes: 3 | {at: 0s, partition: [[1], [2], [3]], for: 40ms}, {at: 10ms, elect: 2}, {at: 20ms, elect: 3}, {at: 50ms, elect: 3} | 1, 2 and 3 led at the same time for a while | 1, 2 e 3 chegaram a liderar ao mesmo tempo
+            """)
+    void verdictJoinsOnlyNodesThatLedAtOneMoment(String cluster, String faults, String english, String portuguese) {
+        ExerciseResult answer = TextbookExerciseRunner.runAndRecordRounds(
+                        scenario("bully, starters: [1], " + cluster, faults))
+                .answer();
+
+        assertThat(ENGLISH.describeProblem(answer)).contains(english);
+        assertThat(new RoundCaptions(true).describeProblem(answer)).contains(portuguese);
+    }
+
     @Test
     void recordingKeepsTheRulesOfItsRelease() {
         Scenario today = scenario("bully, nodes: 4, down: [4], starters: [1]", null);
