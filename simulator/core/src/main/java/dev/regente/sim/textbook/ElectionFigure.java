@@ -94,7 +94,7 @@ public final class ElectionFigure {
         int width = Math.min(narrowestPanel, MAX_SINGLE_WIDTH);
         // Many long labels fit only without the type of their message, which the legend and the caption give.
         boolean isCrowded = width < narrowestPanel && round.arrows().size() > 2;
-        new RoundPanel(drawing, round, nodes, styles, width, isCrowded).draw(rounds.isRing());
+        new RoundPanel(drawing, round, nodes, styles, width, isCrowded, rounds.isRing()).draw();
         return drawing.toSvg(
                 width, drawLegend(drawing, RoundPanel.HEIGHT + 24, width, 14), captions.formatHeading(round));
     }
@@ -181,8 +181,8 @@ public final class ElectionFigure {
                             + new Point(MARGIN + column * layout.panelWidth(), top + 8) + ")\"",
                     "");
             if (withPictures) {
-                new RoundPanel(drawing, panel, nodes, styles, layout.panelWidth(), layout.byLap())
-                        .draw(rounds.isRing());
+                new RoundPanel(drawing, panel, nodes, styles, layout.panelWidth(), layout.byLap(), rounds.isRing())
+                        .draw();
             }
             String heading = layout.byLap() ? captions.formatLapHeading(panel) : captions.formatHeading(panel);
             drawing.drawText(16, RoundPanel.HEIGHT + LINE - 6, heading, TEXT_SIZE, true);

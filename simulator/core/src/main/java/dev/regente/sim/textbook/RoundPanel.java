@@ -27,6 +27,11 @@ final class RoundPanel {
     /** The width of bold text relative to regular text. */
     private static final double BOLD = 1.15;
 
+    /** Outweighs all other costs of a label's position. */
+    private static final int RING_COST = 10_000;
+
+    private static final int GRID = 10;
+
     private final SvgWriter drawing;
     private final Round round;
     private final List<Integer> nodes;
@@ -35,6 +40,7 @@ final class RoundPanel {
     /** Whether the labels have only the content, as in a lap, whose heading names the type of the messages. */
     private final boolean hasShortLabels;
 
+    private final boolean isRing;
     private final Point centre;
     private final double radius;
     private final double nodeRadius;
@@ -45,6 +51,8 @@ final class RoundPanel {
             return from.interpolate(bend, share).interpolate(bend.interpolate(tip, share), share);
         }
     }
+
+    private record Placement(Box box, List<String> lines) {}
 
     private record Box(Point middle, double width, double height) {
         Point nearestPointTo(Point other) {
@@ -65,7 +73,9 @@ final class RoundPanel {
             List<Integer> nodes,
             Map<String, ArrowStyle> styles,
             double width,
-            boolean hasShortLabels) {
+            boolean hasShortLabels,
+            boolean isRing) {
+        this.isRing = isRing;
         this.hasShortLabels = hasShortLabels;
         this.drawing = drawing;
         this.round = round;
@@ -77,7 +87,7 @@ final class RoundPanel {
         nodeRadius = nodes.size() > 8 ? 19 : 22;
     }
 
-    void draw(boolean isRing) {
+    void draw() {
         if (isRing) {
             drawing.drawCircle(centre, radius, "none", "#c9cdd2", 1.2);
         }
@@ -97,7 +107,8 @@ final class RoundPanel {
             drawing.beginGroup("data-node=\"" + node + "\"", "");
             drawNode(drawing, positionOf(node), nodeRadius, round.nodes().get(node), Integer.toString(node));
             drawing.endGroup();
-            occupied.add(new Box(positionOf(node), 2 * nodeRadius + 4, 2 * nodeRadius + 4));
+            double size = 2 * nodeRadius + (round.nodes().get(node) == Status.LEADING ? 12 : 4);
+            occupied.add(new Box(positionOf(node), size, size));
         }
         List<Arrow> labelled = new ArrayList<>();
         // The arrows along the ring choose first, because those that skip a node also have the inside.
@@ -221,43 +232,24 @@ final class RoundPanel {
 
     /**
      * Draws the label of an arrow at a position where it hides no node, no other label, and as few arrows as possible.
-     * If there is no such position, the label is omitted, and only the caption below the panel names the message.
+     * It hides a part of the ring only if there is no other room. If there is no position at all, the label is omitted,
+     * and only the caption below the panel names the message.
      *
      * @return whether the label was drawn
      */
     private boolean drawLabel(Curve curve, List<Curve> all) {
-        MessageLabel label = curve.arrow().label();
-        String text = hasShortLabels && !label.content().isEmpty() ? label.content() : label.toString();
-        Box best = null;
-        List<String> bestLines = List.of();
-        double leastCost = Double.MAX_VALUE;
-        double typeWidth = Math.min(240, SvgWriter.estimateWidth(label.type(), LABEL_SIZE));
-        for (int lineWidth : new int[] {240, 180, 132, 100}) {
-            // A line that is narrower than the message's type would break that word.
-            double width = text.startsWith(label.type()) ? Math.max(lineWidth, typeWidth) : lineWidth;
-            List<String> lines = SvgWriter.wrapText(text, LABEL_SIZE, width);
-            double boxWidth = 6
-                    + lines.stream()
-                            .mapToDouble(line -> BOLD * SvgWriter.estimateWidth(line, LABEL_SIZE))
-                            .max()
-                            .orElse(0);
-            List<Box> places = findLabelPositions(curve, boxWidth, LABEL_LINE * lines.size());
-            for (int i = 0; i < places.size(); i++) {
-                Box box = places.get(i);
-                double cost =
-                        isFree(box) ? i + 2 * lines.size() + 12 * countCoveredArrowPoints(box, all) : Double.MAX_VALUE;
-                if (cost < leastCost) {
-                    leastCost = cost;
-                    best = box;
-                    bestLines = lines;
-                }
-            }
+        Placement placement = placeLabel(curve, all, false);
+        boolean hasLine = !curve.arrow().label().content().isEmpty();
+        if (isRing && hasLine && (placement == null || hidesRing(placement.box()))) {
+            placement = placeLabel(curve, all, true);
         }
-        if (best == null) {
+        if (placement == null) {
             return false;
         }
+        Box best = placement.box();
+        List<String> bestLines = placement.lines();
         occupied.add(best);
-        if (!curve.arrow().label().content().isEmpty()) {
+        if (hasLine) {
             // Connect the label to its arrow: with several messages in transit, position alone is ambiguous.
             drawing.drawLine(
                     "M" + curve.pointAt(0.45) + "L" + best.nearestPointTo(curve.pointAt(0.45)), SvgWriter.FAINT, 1, "");
@@ -272,6 +264,68 @@ final class RoundPanel {
                     styles.get(curve.arrow().label().type()).colour());
         }
         return true;
+    }
+
+    /** Returns the best free position for a label, beside its arrow or {@code anywhere} in the panel; null if none is free. */
+    private Placement placeLabel(Curve curve, List<Curve> all, boolean anywhere) {
+        MessageLabel label = curve.arrow().label();
+        String text = hasShortLabels && !label.content().isEmpty() ? label.content() : label.toString();
+        Placement best = null;
+        double leastCost = Double.MAX_VALUE;
+        double typeWidth = Math.min(240, SvgWriter.estimateWidth(label.type(), LABEL_SIZE));
+        for (int lineWidth : new int[] {240, 180, 132, 100}) {
+            // A line that is narrower than the message's type would break that word.
+            double width = text.startsWith(label.type()) ? Math.max(lineWidth, typeWidth) : lineWidth;
+            List<String> lines = SvgWriter.wrapText(text, LABEL_SIZE, width);
+            double boxWidth = 6
+                    + lines.stream()
+                            .mapToDouble(line -> BOLD * SvgWriter.estimateWidth(line, LABEL_SIZE))
+                            .max()
+                            .orElse(0);
+            List<Box> places = findLabelPositions(curve, boxWidth, LABEL_LINE * lines.size());
+            if (anywhere) {
+                places.addAll(listAllPositions(curve.pointAt(0.5), boxWidth, LABEL_LINE * lines.size()));
+            }
+            for (int i = 0; i < places.size() && i < leastCost; i++) {
+                Box box = places.get(i);
+                double cost = isFree(box)
+                        ? i
+                                + 2 * lines.size()
+                                + 12 * countCoveredArrowPoints(box, all)
+                                + (hidesRing(box) ? RING_COST : 0)
+                        : Double.MAX_VALUE;
+                if (cost < leastCost) {
+                    leastCost = cost;
+                    best = new Placement(box, lines);
+                }
+            }
+        }
+        return best;
+    }
+
+    /** Returns the free positions of a grid over the panel that spare the ring, nearest first. */
+    private List<Box> listAllPositions(Point near, double boxWidth, double boxHeight) {
+        List<Box> places = new ArrayList<>();
+        for (int x = 0; x < width; x += GRID) {
+            for (int y = 0; y < HEIGHT; y += GRID) {
+                Box box = new Box(new Point(x, y), boxWidth, boxHeight);
+                if (!hidesRing(box) && isFree(box)) {
+                    places.add(box);
+                }
+            }
+        }
+        places.sort(Comparator.comparingLong(
+                box -> Math.round(box.nearestPointTo(near).distanceTo(near))));
+        return places;
+    }
+
+    private boolean hidesRing(Box box) {
+        Point farthestCorner = new Point(
+                centre.x() + Math.abs(box.middle().x() - centre.x()) + box.width() / 2,
+                centre.y() + Math.abs(box.middle().y() - centre.y()) + box.height() / 2);
+        return isRing
+                && box.nearestPointTo(centre).distanceTo(centre) < radius + 2
+                && farthestCorner.distanceTo(centre) > radius - 2;
     }
 
     /** Returns candidate positions for a label beside an arrow, nearest first. */

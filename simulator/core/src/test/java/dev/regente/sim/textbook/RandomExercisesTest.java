@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,53 @@ class RandomExercisesTest {
             assertThat(measureSmallestTextOnSlide(svg)).as("seed %d", seed).isGreaterThanOrEqualTo(9);
         }
         assertThat(endless).isBetween(1, EXERCISES / 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bully", "ring", "chang-roberts"})
+    void labelsOfARoundHideNeitherTheRingNorANode(String algorithm) {
+        int labels = 0;
+        for (int seed = 0; seed < EXERCISES / 2; seed++) {
+            ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(draw(algorithm, seed, false));
+            ElectionFigure figure = new ElectionFigure(rounds, new RoundCaptions(false), List.of());
+            for (Round round : rounds.selectRounds(1, 30)) {
+                String svg = figure.drawSingleRound(round);
+                List<double[]> boxes = findShapes(svg, "<rect x=(\\S+) y=(\\S+) width=(\\S+) height=(\\S+)");
+                for (double[] box : boxes) {
+                    labels++;
+                    assertThat(findShapes(svg, "<circle cx=(\\S+) cy=(\\S+) r=(\\S+)"))
+                            .as("seed %d, round %d", seed, round.number())
+                            .noneMatch(circle -> hidesPartOf(box, circle));
+                }
+                if (rounds.isRing()) {
+                    assertThat((long) boxes.size())
+                            .as("a label for each message; seed %d, round %d", seed, round.number())
+                            .isGreaterThanOrEqualTo(round.arrows().stream()
+                                    .map(arrow -> arrow.from() + " " + arrow.label())
+                                    .distinct()
+                                    .count());
+                }
+            }
+        }
+        assertThat(labels).isGreaterThan(EXERCISES);
+    }
+
+    private static List<double[]> findShapes(String svg, String pattern) {
+        return Pattern.compile(pattern)
+                .matcher(svg.replace("\"", ""))
+                .results()
+                .map(found -> IntStream.rangeClosed(1, found.groupCount())
+                        .mapToDouble(group -> Double.parseDouble(found.group(group)))
+                        .toArray())
+                .toList();
+    }
+
+    private static boolean hidesPartOf(double[] box, double[] circle) {
+        return IntStream.range(0, 360).anyMatch(degrees -> {
+            double x = circle[0] + circle[2] * Math.cos(Math.toRadians(degrees)) - box[0];
+            double y = circle[1] + circle[2] * Math.sin(Math.toRadians(degrees)) - box[1];
+            return x > 0 && x < box[2] && y > 0 && y < box[3];
+        });
     }
 
     @ParameterizedTest

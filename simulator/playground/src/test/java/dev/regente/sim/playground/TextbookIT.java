@@ -163,6 +163,39 @@ class TextbookIT extends PlaygroundFixture {
     }
 
     @Test
+    void textIsLargeOnAProjector() {
+        enter();
+        browser.emulateViewport(1024, 768);
+        select("preset", "ring");
+        browser.executeScript("playground.page.textbook.go(12)");
+        browser.saveScreenshot("textbook-projector");
+        String size = "parseInt(getComputedStyle(document.querySelector('%s')).fontSize)";
+        assertThat(browser.evaluateLong(size.formatted("#book-caption"))).isGreaterThanOrEqualTo(18);
+        assertThat(browser.evaluateLong(size.formatted("#book-rules li"))).isGreaterThanOrEqualTo(15);
+        assertThat(measure("#book-rules", "bottom")).isLessThanOrEqualTo(measure("#book-notes", "bottom"));
+    }
+
+    @Test
+    void spaceStepsAndFShowsFullScreenExceptWhereTheyPressOrType() {
+        enter();
+        browser.pressKeys(Keys.SPACE);
+        browser.pressKeys(Keys.SPACE);
+        browser.awaitText("#book-place", "Round 2 ");
+        browser.executeScript("document.querySelector('#textbook [data-act=back]').focus()");
+        browser.pressKeys(Keys.SPACE);
+        browser.awaitText("#book-place", "Round 1 ");
+        browser.pressKeys("f");
+        browser.await("!!document.fullscreenElement");
+        browser.pressKeys("f");
+        browser.await("!document.fullscreenElement");
+
+        typeIds("1 2 f");
+        assertThat(browser.evaluate("document.querySelector('#book-setup [name=ids]').value"))
+                .isEqualTo("1 2 f");
+        assertThat(browser.evaluate("document.fullscreenElement")).isNull();
+    }
+
+    @Test
     void laterEventsAreSharedAsALink() {
         enter();
         act("last");

@@ -41,7 +41,8 @@ class Playground {
     this.actions = new ReaderActions(this, this.choices);
     this.dialogs = new PlaygroundDialogs(this);
     this.details = new Details($("details"), () => this.toggleDetails());
-    this.textbook = new Textbook(engine, {onLeave: () => { this.textbook.leave(); this.speak(); }, onLanguage: () => { this.commands.language(); this.textbook.speak(); }});
+    this.textbook = new Textbook(engine, {onLeave: () => { this.textbook.leave(); this.speak(); }, onLanguage: () => { this.commands.language(); this.textbook.speak(); },
+      onFull: () => this.commands.full()});
     this.stage = new Stage($("stage"), {arcs: true, onNode: id => this.actions.chooseNode(id), onMessage: (id, at) => this.actions.chooseMessage(id, at), onLink: (a, b) => this.actions.toggleLink(a, b), onCut: pairs => this.actions.cut(pairs)});
     this.bubbles = new Bubbles(this.stage, [$("heal"), $("undo")]);
     this.thinks = true; // whether the nodes show their thoughts

@@ -41,7 +41,7 @@ const TextbookWords = {
     },
     node: "Node {0}", downNode: "Node {0}, crashed", allUp: "All nodes are running.", noticing: "Noticed by: {0}.",
     hints: {
-      crash: "Click the node that has crashed.", notice: "Now click the node that notices, or several.", step: "Go on with “Next round” or the arrow keys.",
+      crash: "Click the node that has crashed.", notice: "Now click the node that notices, or several.", step: "Go on with “Next round”, Space or the arrow keys. Full screen: f.",
       later: "A click on a node now takes effect after this round.",
     },
     problems: {
@@ -94,7 +94,7 @@ const TextbookWords = {
     },
     node: "Nó {0}", downNode: "Nó {0}, fora do ar", allUp: "Todos os nós estão ativos.", noticing: "Quem percebe a falha: {0}.",
     hints: {
-      crash: "Clique no nó que caiu.", notice: "Agora clique no nó que percebe a falha; pode ser mais de um.", step: "Avance com “Próxima rodada” ou com as setas do teclado.",
+      crash: "Clique no nó que caiu.", notice: "Agora clique no nó que percebe a falha; pode ser mais de um.", step: "Avance com “Próxima rodada”, Espaço ou as setas. Tela cheia: f.",
       later: "Se você clicar em um nó agora, o efeito vem depois desta rodada.",
     },
     problems: {

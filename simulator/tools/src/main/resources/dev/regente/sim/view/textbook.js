@@ -1,7 +1,7 @@
 /** The textbook mode: sets up an exercise by clicks, and steps through its rounds. The simulator draws and tells them. */
 class Textbook {
-  /** `onLeave` returns to the free playground; `onLanguage` changes the language of the whole page. */
-  constructor(engine, {onLeave, onLanguage}) {
+  /** `onLeave` returns to the free playground; `onLanguage` changes the language of the whole page; `onFull` toggles full screen. */
+  constructor(engine, {onLeave, onLanguage, onFull}) {
     this.engine = engine;
     this.root = document.getElementById("textbook");
     this.form = document.getElementById("book-setup");
@@ -17,7 +17,7 @@ class Textbook {
       first: () => this.go(0), back: () => this.go(this.round - 1), next: () => this.go(this.round + 1), last: () => this.go(Infinity),
       crashTool: () => this.useTool("crash"), noticeTool: () => this.useTool("notice"), clear: () => this.startOver(this.exercise.ids),
       save: () => this.saveFigure(), scenario: () => this.saveFile("yaml", this.yaml, "text/yaml"), share: () => this.share(),
-      leave: onLeave, language: onLanguage,
+      leave: onLeave, language: onLanguage, full: onFull,
     };
     this.listen();
   }
@@ -252,12 +252,13 @@ class Textbook {
   }
 
   key(event) {
-    const {target, key} = event, {first, back, next, last} = this.commands;
+    const {target, key} = event, {first, back, next, last, full} = this.commands;
     // A list that was just used still has the focus. It keeps the keys up and down; the keys that step are not for it.
-    if (event.ctrlKey || event.metaKey || event.altKey || target.tagName === "INPUT") return;
-    const command = {Home: first, ArrowLeft: back, PageUp: back, ArrowRight: next, PageDown: next, End: last}[key];
+    if (event.ctrlKey || event.metaKey || event.altKey || target.tagName === "INPUT" || target.tagName === "BUTTON" && key === " ") return;
+    const command = {Home: first, ArrowLeft: back, PageUp: back, ArrowRight: next, PageDown: next, " ": next, End: last}[key];
     this.byKeyboard = true;
     if (target.dataset.node && (key === "Enter" || key === " ")) this.clickNode(Number(target.dataset.node));
+    else if (key === "f") full();
     else if (command) this.loaded.then(command);
     else return;
     event.preventDefault();
