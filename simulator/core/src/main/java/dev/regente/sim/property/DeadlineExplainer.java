@@ -7,8 +7,11 @@ import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.Expect;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.LongSupplier;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Explains why an {@code eventually} is not met. A run's summary describes its end, when the cluster may work again, so
@@ -16,23 +19,24 @@ import java.util.function.LongSupplier;
  * {@link LeaderView} does, and sees the state that the previous event has left.
  */
 final class DeadlineExplainer implements Checker {
-    private static final long NEVER = Long.MAX_VALUE;
-
     private final Expect.Eventually goal;
     private final PropositionEvaluator propositions;
     private final LeaderView view;
-    private final LongSupplier lastFaultEnd;
-    private long describedDeadline = NEVER;
-    private String stateAtDeadline;
+    private final Supplier<Set<Long>> possibleOrigins;
+    // For each possible deadline that has passed: the state then, and when the property became true afterwards.
+    private final Map<Long, String> stateAtDeadline = new HashMap<>();
+    private final Map<Long, Long> becameTrueNanos = new HashMap<>();
     private long previousEventNanos;
-    private long becameTrueNanos = NEVER;
 
     DeadlineExplainer(
-            Expect.Eventually goal, PropositionEvaluator propositions, LeaderView view, LongSupplier lastFaultEnd) {
+            Expect.Eventually goal,
+            PropositionEvaluator propositions,
+            LeaderView view,
+            Supplier<Set<Long>> possibleOrigins) {
         this.goal = goal;
         this.propositions = propositions;
         this.view = view;
-        this.lastFaultEnd = lastFaultEnd;
+        this.possibleOrigins = possibleOrigins;
     }
 
     @Override
@@ -42,36 +46,35 @@ final class DeadlineExplainer implements Checker {
     }
 
     private void observe(World world) {
-        long deadline = lastFaultEnd.getAsLong() + goal.withinNanos();
-        if (world.now() > deadline && describedDeadline != deadline) {
-            describedDeadline = deadline;
-            stateAtDeadline = describeLeaders(world, deadline);
-            becameTrueNanos = NEVER;
-        } else if (previousEventNanos > deadline
-                && becameTrueNanos == NEVER
-                && propositions.willHold(goal.what(), world, previousEventNanos)) {
-            becameTrueNanos = previousEventNanos;
+        for (long origin : possibleOrigins.get()) {
+            long deadline = origin + goal.withinNanos();
+            if (world.now() > deadline && !stateAtDeadline.containsKey(deadline)) {
+                stateAtDeadline.put(deadline, describeLeaders(world, deadline));
+            } else if (previousEventNanos > deadline
+                    && !becameTrueNanos.containsKey(deadline)
+                    && propositions.willHold(goal.what(), world, previousEventNanos)) {
+                becameTrueNanos.put(deadline, previousEventNanos);
+            }
         }
     }
 
     /** Returns the lines of the explanation, once the run has ended. */
-    List<String> explain(World world) {
+    List<String> explain(World world, long faultEnd) {
         observe(world);
-        long faultEnd = lastFaultEnd.getAsLong();
         long deadline = faultEnd + goal.withinNanos();
         if (world.now() < faultEnd) {
             return List.of("the run ends at " + format(world.now()) + ", before the last fault is over; raise until");
         }
         List<String> lines = new ArrayList<>();
-        String state = world.now() > deadline ? stateAtDeadline : describeLeaders(world, world.now());
+        String state = world.now() > deadline ? stateAtDeadline.get(deadline) : describeLeaders(world, world.now());
         if (world.now() < deadline) {
             lines.add("the run ends before the deadline, " + format(deadline));
             lines.add("at the end, " + format(world.now()) + ": " + state);
         } else {
             lines.add("at the deadline, " + format(deadline) + ": " + state);
         }
-        if (describedDeadline == deadline && becameTrueNanos != NEVER) {
-            lines.add("it became true too late, at " + format(becameTrueNanos));
+        if (becameTrueNanos.containsKey(deadline)) {
+            lines.add("it became true too late, at " + format(becameTrueNanos.get(deadline)));
         }
         return lines;
     }

@@ -11,12 +11,15 @@ import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Subject;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -107,6 +110,8 @@ public final class Expectations implements Checker {
 
     private final PropositionEvaluator propositions;
     private final LongSupplier lastFaultEnd;
+    private final Supplier<Set<Long>> possibleOrigins;
+    private final LongPredicate isIdleAt;
     private final long untilNanos;
     private final Scenario.Cluster cluster;
     private final boolean legacy;
@@ -125,6 +130,25 @@ public final class Expectations implements Checker {
      */
     public Expectations(
             Scenario scenario, PropositionEvaluator propositions, LeaderView view, LongSupplier lastFaultEnd) {
+        this(scenario, propositions, view, lastFaultEnd, () -> Set.of(lastFaultEnd.getAsLong()), nanos -> false);
+    }
+
+    /**
+     * Creates a checker for which the end of the last fault may also move back in time, because a fault turns out to
+     * hit nothing.
+     *
+     * @param possibleOrigins supplies the values that {@code lastFaultEnd} may have at the end of the run
+     * @param isIdleAt tells whether the faults that begin or end at a moment have hit nothing so far
+     */
+    public Expectations(
+            Scenario scenario,
+            PropositionEvaluator propositions,
+            LeaderView view,
+            LongSupplier lastFaultEnd,
+            Supplier<Set<Long>> possibleOrigins,
+            LongPredicate isIdleAt) {
+        this.possibleOrigins = possibleOrigins;
+        this.isIdleAt = isIdleAt;
         this.propositions = propositions;
         this.lastFaultEnd = lastFaultEnd;
         this.untilNanos = scenario.untilNanos();
@@ -143,7 +167,7 @@ public final class Expectations implements Checker {
                         ? new Recovers(each, scenario.cluster().initialLeader() != null)
                         : new Eventually(each)));
         for (Expect.Eventually each : goals.eventually()) {
-            explainers.put(each.toString(), new DeadlineExplainer(each, propositions, view, lastFaultEnd));
+            explainers.put(each.toString(), new DeadlineExplainer(each, propositions, view, possibleOrigins));
         }
         goals.leadsTo().forEach(each -> add(() -> new LeadsTo(each)));
         for (Expect.LeaderAt each : goals.leaderAt()) {
@@ -270,7 +294,7 @@ public final class Expectations implements Checker {
         Map<String, List<String>> reasons = new TreeMap<>();
         for (Result result : results) {
             if (!result.held() && explainers.containsKey(result.text())) {
-                reasons.put(result.text(), explainers.get(result.text()).explain(world));
+                reasons.put(result.text(), explainers.get(result.text()).explain(world, lastFaultEnd.getAsLong()));
             }
         }
         return reasons;
@@ -335,8 +359,12 @@ public final class Expectations implements Checker {
      */
     private final class Eventually extends Expectation {
         private final Expect.Eventually goal;
-        private long reachedAfter = NEVER;
-        private boolean late;
+        /** The possible origins of the deadline after which the state was reached in time. */
+        private final Set<Long> reachedAfter = new HashSet<>();
+
+        private long checkedAt;
+        /** Up to release 0.8, a further fault did not help once a deadline was missed. */
+        private boolean staysLate;
 
         Eventually(Expect.Eventually goal) {
             super(goal.toString(), goal.what());
@@ -345,32 +373,38 @@ public final class Expectations implements Checker {
 
         @Override
         void check(World world) {
-            long faultEnd = lastFaultEnd.getAsLong();
-            if (world.now() < faultEnd) {
-                reachedAfter = NEVER;
-                late = false;
-            } else if (reachedAfter != faultEnd) {
-                late = (late && hasLegacyVerdicts) || world.now() > faultEnd + goal.withinNanos();
-                reachedAfter = !late && isTrue(world) ? faultEnd : NEVER;
+            checkedAt = world.now();
+            for (long origin : possibleOrigins.get()) {
+                if (world.now() < origin) {
+                    staysLate = false;
+                } else if (isLate(origin)) {
+                    staysLate = hasLegacyVerdicts && !reachedAfter.contains(origin);
+                } else if (!reachedAfter.contains(origin) && isTrue(world)) {
+                    reachedAfter.add(origin);
+                }
             }
+        }
+
+        private boolean isLate(long origin) {
+            return staysLate || checkedAt > origin + goal.withinNanos();
         }
 
         @Override
         void onFault(Occurrence fault) {
-            if (reachedAfter == fault.atNanos() && startUndoesAgreement(fault, goal.what())) {
-                reachedAfter = NEVER;
+            if (startUndoesAgreement(fault, goal.what())) {
+                reachedAfter.remove(fault.atNanos());
             }
         }
 
         @Override
         boolean isMetAtEnd(World world) {
             long faultEnd = lastFaultEnd.getAsLong();
-            return reachedAfter == faultEnd || (untilNanos >= faultEnd && !late && holds(world));
+            return reachedAfter.contains(faultEnd) || (untilNanos >= faultEnd && !isLate(faultEnd) && holds(world));
         }
 
         @Override
         boolean canStillBeMet() {
-            return !late;
+            return !isLate(lastFaultEnd.getAsLong());
         }
     }
 
@@ -382,9 +416,14 @@ public final class Expectations implements Checker {
     private final class Recovers extends Expectation {
         private final Expect.Eventually goal;
         private boolean wasTrue;
-        private long reachedAfter = NEVER;
-        private boolean trueAtDeadline;
-        private boolean late;
+        /** The possible origins of the deadline after which the condition became true in time. */
+        private final Set<Long> reachedAfter = new HashSet<>();
+        /** For each possible origin, whether the condition is true at its deadline. */
+        private final Map<Long, Boolean> trueAtDeadline = new HashMap<>();
+        /** The time of a fault other than a start, until the next check. */
+        private long faultAt = NEVER;
+
+        private long checkedAt;
 
         Recovers(Expect.Eventually goal, boolean beginsAgreed) {
             super(goal.toString(), goal.what());
@@ -394,10 +433,9 @@ public final class Expectations implements Checker {
 
         @Override
         void onFault(Occurrence fault) {
-            if (fault.atNanos() == lastFaultEnd.getAsLong()) {
-                reachedAfter = NEVER;
-                // If the nodes that disagree crash, the agreement of the others is not new.
-                wasTrue |= fault.kind() != Occurrence.Kind.STARTED;
+            reachedAfter.remove(fault.atNanos());
+            if (fault.kind() != Occurrence.Kind.STARTED) {
+                faultAt = fault.atNanos();
             }
         }
 
@@ -406,39 +444,44 @@ public final class Expectations implements Checker {
             if (!propositions.canEvaluate(goal.what(), world)) {
                 return;
             }
-            long faultEnd = lastFaultEnd.getAsLong();
-            long deadline = faultEnd + goal.withinNanos();
             boolean isTrue = holds(world);
-            late = world.now() > deadline;
-            if (!late) {
-                trueAtDeadline = willHold(world, deadline);
-                if (isTrue && !wasTrue && world.now() >= faultEnd) {
-                    reachedAfter = faultEnd;
+            checkedAt = world.now();
+            for (long origin : possibleOrigins.get()) {
+                long deadline = origin + goal.withinNanos();
+                if (world.now() <= deadline) {
+                    trueAtDeadline.put(origin, willHold(world, deadline));
+                    // If the nodes that disagree crash, the agreement of the others is not new.
+                    if (isTrue && !wasTrue && world.now() >= origin && origin != faultAt) {
+                        reachedAfter.add(origin);
+                    }
                 }
             }
+            faultAt = NEVER;
             wasTrue = isTrue;
         }
 
         @Override
         boolean isMetAtEnd(World world) {
             long faultEnd = lastFaultEnd.getAsLong();
-            if (reachedAfter == faultEnd) {
+            if (reachedAfter.contains(faultEnd)) {
                 return true;
             }
             return world.now() > faultEnd + goal.withinNanos()
-                    ? trueAtDeadline
+                    ? trueAtDeadline.getOrDefault(faultEnd, false)
                     : world.now() >= faultEnd && holds(world);
         }
 
         @Override
         String explainUndecided(World world) {
             long faultEnd = lastFaultEnd.getAsLong();
-            return reachedAfter != faultEnd && world.now() < faultEnd + goal.withinNanos() ? ENDS_TOO_EARLY : null;
+            return !reachedAfter.contains(faultEnd) && world.now() < faultEnd + goal.withinNanos()
+                    ? ENDS_TOO_EARLY
+                    : null;
         }
 
         @Override
         boolean canStillBeMet() {
-            return !late;
+            return checkedAt <= lastFaultEnd.getAsLong() + goal.withinNanos();
         }
     }
 
@@ -457,6 +500,9 @@ public final class Expectations implements Checker {
 
         private boolean trueAtDeadline;
 
+        /** The times of the faults since the wait began that may have hit nothing. */
+        private final List<Long> furtherFaults = new ArrayList<>();
+
         LeadsTo(Expect.LeadsTo goal) {
             super(goal.toString(), goal.to());
             this.goal = goal;
@@ -464,6 +510,7 @@ public final class Expectations implements Checker {
 
         @Override
         void check(World world) {
+            restartWaitAtFurtherFaults();
             if (since != NEVER && world.now() > since + goal.withinNanos()) {
                 if (!isCarriedOver || !trueAtDeadline) {
                     held = false;
@@ -487,6 +534,14 @@ public final class Expectations implements Checker {
             } else if (since == NEVER && isTriggered(world)) {
                 since = world.now();
             }
+        }
+
+        /** The cluster gets the whole time for a further fault, once that has hit something. */
+        private void restartWaitAtFurtherFaults() {
+            for (long nanos : furtherFaults) {
+                since = isIdleAt.test(nanos) ? since : Math.max(since, nanos);
+            }
+            furtherFaults.removeIf(nanos -> nanos <= since);
         }
 
         private boolean beginsWithCrash(World world) {
@@ -520,7 +575,10 @@ public final class Expectations implements Checker {
         @Override
         void onFault(Occurrence fault) {
             if (isCarriedOver && fault.atNanos() <= since + goal.withinNanos()) {
-                since = fault.atNanos(); // the cluster gets the whole time for a further fault
+                switch (fault.kind()) {
+                    case NETWORK, DISK, NODE -> furtherFaults.add(fault.atNanos());
+                    default -> since = fault.atNanos();
+                }
             } else if (metAt == fault.atNanos() && saysClusterWorks(goal.to())) {
                 since = metSince;
             }
@@ -528,6 +586,7 @@ public final class Expectations implements Checker {
 
         @Override
         boolean isMetAtEnd(World world) {
+            restartWaitAtFurtherFaults();
             return since == NEVER || world.now() <= since + goal.withinNanos() || (isCarriedOver && trueAtDeadline);
         }
     }

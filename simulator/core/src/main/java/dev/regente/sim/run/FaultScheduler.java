@@ -9,6 +9,7 @@ import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.PropositionEvaluator;
+import dev.regente.sim.run.DeadlineOrigin.Period;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.PropertyType;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -61,14 +63,13 @@ final class FaultScheduler implements Checker {
     private final PropositionEvaluator propositions;
     private final MessageFaultInterceptor messages;
     private final FaultApplier effects;
+    private final DeadlineOrigin origin;
     private final List<ConditionalFault> conditional = new ArrayList<>();
     private final List<Fault> randomFaults = new ArrayList<>();
     private final List<Timed> timed = new ArrayList<>();
     private final List<Applied> applied = new ArrayList<>();
     private final List<LeaderTargetObserver> observers = new ArrayList<>();
     private long lastFaultNanos;
-    /** Says what happens at {@link #lastFaultNanos}; null if there is no fault. */
-    private Supplier<String> lastFault;
 
     FaultScheduler(
             Scenario scenario,
@@ -80,24 +81,27 @@ final class FaultScheduler implements Checker {
         this.propositions = propositions;
         this.legacy = LibrarySettings.hasLegacyVerdicts(scenario.cluster());
         this.messages = new MessageFaultInterceptor(simulation, scenario.cluster(), assumptions, this::recordFirstHit);
+        this.origin = new DeadlineOrigin(scenario, simulation, messages);
         this.effects = new FaultApplier(simulation, system, assumptions, messages, scenario.cluster());
     }
 
-    private void recordFaultEnd(long nanos, Supplier<String> description) {
-        if (nanos >= lastFaultNanos) {
-            lastFaultNanos = nanos;
-            lastFault = description;
-        }
+    private Period plan(long beginNanos, long endNanos, Supplier<String> description) {
+        lastFaultNanos = Math.max(lastFaultNanos, endNanos);
+        return origin.plan(beginNanos, endNanos, description);
     }
 
     /** @param scheduled the fault as the scenario lists it, which may wrap {@code fault} */
-    private void recordFaultEnd(long nanos, Fault scheduled, Fault fault) {
-        recordFaultEnd(
-                nanos, () -> (fault.endNanos() > fault.atNanos() ? "the end of " : "the time of ") + scheduled.text());
+    private Period plan(long beginNanos, Fault scheduled, Fault fault) {
+        long lasting = fault.endNanos() - fault.atNanos();
+        return plan(
+                beginNanos,
+                beginNanos + lasting,
+                () -> (lasting > 0 ? "the end of " : "the time of ") + scheduled.text());
     }
 
     private void recordFirstHit(FaultEffect effect) {
-        recordFaultEnd(
+        Period hit = plan(
+                simulation.now(),
                 simulation.now(),
                 () -> "the first message hit by "
                         + applied.stream()
@@ -105,12 +109,15 @@ final class FaultScheduler implements Checker {
                                 .map(each -> each.fault().text())
                                 .findFirst()
                                 .orElse("a random fault"));
+        origin.recordEffect(hit, effect);
     }
 
     /** Says from which fault the deadlines of written expectations count; empty if there is none. */
     Optional<String> describeDeadlinesBegin() {
-        return Optional.ofNullable(deadlinesBeginNanos() == lastFaultNanos ? lastFault : null)
-                .map(fault -> "the deadline counts from " + Trace.seconds(lastFaultNanos, 3) + " s, " + fault.get());
+        return origin.findLast()
+                .filter(last -> last.endNanos == deadlinesBeginNanos())
+                .map(last -> "the deadline counts from " + Trace.seconds(last.endNanos, 3) + " s, "
+                        + last.description.get());
     }
 
     /** Returns the random faults that have happened so far, each converted to a fault with a fixed time. */
@@ -153,9 +160,20 @@ final class FaultScheduler implements Checker {
         return Math.max(lastFaultNanos, messages.lastHitNanos());
     }
 
-    /** Like {@link #lastFaultEndNanos}, for written expectations: a lasting message fault counts only with its first hit. */
+    /** Returns the {@link DeadlineOrigin} of written expectations. A lasting message fault counts only with its first hit. */
     long deadlinesBeginNanos() {
-        return legacy ? lastFaultEndNanos() : lastFaultNanos;
+        return legacy
+                ? lastFaultEndNanos()
+                : origin.findLast().map(last -> last.endNanos).orElse(0L);
+    }
+
+    /** Returns the values that {@link #deadlinesBeginNanos} may have at the end of the run. */
+    Set<Long> possibleDeadlinesBeginNanos() {
+        return legacy ? Set.of(lastFaultEndNanos()) : origin.candidates();
+    }
+
+    boolean isIdleAt(long nanos) {
+        return origin.isIdleAt(nanos);
     }
 
     /** Returns the virtual time at which the latest fault so far began; negative before the first one. */
@@ -182,33 +200,37 @@ final class FaultScheduler implements Checker {
             if (fault instanceof Fault.Drawn drawn) {
                 long moment = choices.between(drawn.fromNanos(), drawn.toNanos());
                 timed.add(new Timed(fault, moment));
-                recordFaultEnd(moment + drawn.then().endNanos(), fault, drawn.then());
-                simulation.at(moment, s -> apply(fault, drawn.then(), choices));
+                Period period = plan(moment, fault, drawn.then());
+                simulation.at(moment, s -> apply(period, fault, drawn.then(), choices));
                 continue;
             }
             if (fault instanceof Fault.When when) {
                 conditional.add(new ConditionalFault(when, choices));
                 continue;
             }
-            recordFaultEnd(fault.endNanos(), fault, fault);
+            Period period = plan(fault.atNanos(), fault, fault);
             timed.add(new Timed(fault, fault.atNanos()));
             if (fault instanceof Fault.Every every) {
-                applied.add(new Applied(
-                        fault,
-                        new RandomFaultInjector(simulation, effects, every, choices, randomFaults::add).schedule()));
+                FaultEffect effect =
+                        new RandomFaultInjector(simulation, effects, every, choices, randomFaults::add).schedule();
+                applied.add(new Applied(fault, effect));
+                origin.recordEffect(period, effect);
             } else if (fault.atNanos() == 0 && affectsMessages(fault) && !fault.namesLeader()) {
                 // Apply the fault at once, before the nodes start and send their first messages.
-                apply(fault, fault, choices);
+                apply(period, fault, fault, choices);
             } else {
-                simulation.at(fault.atNanos(), s -> apply(fault, fault, choices));
+                simulation.at(fault.atNanos(), s -> apply(period, fault, fault, choices));
             }
         }
     }
 
     /** Schedules one more fault while the run goes on. It is no line of the scenario, so it may hit nothing. */
     void scheduleAdditionalFault(Fault fault) {
-        recordFaultEnd(fault.endNanos(), fault, fault);
-        simulation.at(fault.atNanos(), s -> effects.apply(fault, simulation.choices().stream("fault/live")));
+        Period period = plan(fault.atNanos(), fault, fault);
+        simulation.at(
+                fault.atNanos(),
+                s -> origin.apply(
+                        period, fault, () -> effects.apply(fault, simulation.choices().stream("fault/live"))));
     }
 
     /**
@@ -217,12 +239,12 @@ final class FaultScheduler implements Checker {
      *
      * @param scheduled the fault as the scenario lists it, which may wrap {@code fault} in a condition or a random time
      */
-    private void apply(Fault scheduled, Fault fault, Choices.Stream choices) {
+    private void apply(Period period, Fault scheduled, Fault fault, Choices.Stream choices) {
         if (fault.namesLeader()) {
             effects.findCurrentLeader()
                     .ifPresent(leader -> observers.forEach(each -> each.onLeaderTargeted(leader, simulation.now())));
         }
-        FaultEffect effect = effects.apply(fault, choices);
+        FaultEffect effect = origin.apply(period, fault, () -> effects.apply(fault, choices));
         if (!(legacy && fault instanceof Fault.Restart && fault.target() == Target.Then.ALL)) {
             applied.add(new Applied(scheduled, effect));
         }
@@ -242,6 +264,9 @@ final class FaultScheduler implements Checker {
     @Override
     public void after(Occurrence o, World world) {
         effects.after(o);
+        if (o.kind() == Occurrence.Kind.STARTED || o.kind() == Occurrence.Kind.CRASHED) {
+            origin.endUndonePeriods();
+        }
         if (o.kind() == Occurrence.Kind.STARTED || o.kind() == Occurrence.Kind.NETWORK) {
             messages.checkAwaitedLinks();
         }
@@ -264,10 +289,10 @@ final class FaultScheduler implements Checker {
         if (now && isNew && ++each.count == each.fault.nth()) {
             Fault then = each.fault.then();
             long moment = world.now() + then.atNanos();
-            recordFaultEnd(moment + then.endNanos() - then.atNanos(), each.fault, then);
+            Period period = plan(moment, each.fault, then);
             simulation.at(moment, s -> {
                 each.happened = true;
-                apply(each.fault, then, each.choices);
+                apply(period, each.fault, then, each.choices);
             });
         }
         each.heldBefore = now;

@@ -244,6 +244,10 @@ final class MessageFaultInterceptor implements Interceptor {
         return rule;
     }
 
+    boolean isActive(ActiveFault rule) {
+        return rules.contains(rule);
+    }
+
     /** Ends a fault, and delivers the messages that it has held. */
     void deactivate(ActiveFault rule) {
         rules.remove(rule);

@@ -440,7 +440,13 @@ public final class ScenarioRun {
                 simulation.at(scenario.warmUpNanos(), Simulation::restartTraffic);
             }
             scheduledFaults = new FaultScheduler(scenario, simulation, systemRun, propositions, assumptions);
-            expectations = new Expectations(scenario, propositions, view, scheduledFaults::deadlinesBeginNanos);
+            expectations = new Expectations(
+                    scenario,
+                    propositions,
+                    view,
+                    scheduledFaults::deadlinesBeginNanos,
+                    scheduledFaults::possibleDeadlinesBeginNanos,
+                    scheduledFaults::isIdleAt);
             if (!LibrarySettings.hasLegacyVerdicts(scenario.cluster())
                     && !scenario.expect().equals(Expect.NOTHING)) {
                 systemRun.addKnownEvents(propositions.evidence());

@@ -7,12 +7,15 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -169,6 +172,93 @@ class FaultMatrixTest {
     private static ScenarioRun.Outcome run(int seed, String head, String first, String second) {
         return new ScenarioRun(ScenarioYaml.read("matrix", head + "faults: [" + first + ", " + second + "]"))
                 .run(Choices.seeded(seed), List.of(), 2 * MOST_EVENTS);
+    }
+
+    /** Returns lines that seldom or never find anything to act on. */
+    private static List<String> drawIdleLines(Random random) {
+        String lasting = pick(random, ", for: 300ms", ", for: 2s", ", for: 60s");
+        String at = "at: " + (2_000 + random.nextInt(random.nextBoolean() ? 300 : 4_000)) + "ms, ";
+        return List.of(
+                at + "heal: all",
+                at + "restart: 1",
+                at + "wipe: 1",
+                at + "release: any 1->2",
+                at + "match: NOTHING any->any, do: drop" + pick(random, "", lasting),
+                at + "slow-disk: 1, by: 1ms" + lasting,
+                at + "fail-disk: 1",
+                at + "clog: 1--2" + lasting,
+                "at: 2001ms, cut: leader--any" + lasting,
+                "at: 2001ms, crash: leader" + lasting,
+                "at: 9s, crash: 1",
+                "at: { uniform: [3s, 5s] }, restart: 1",
+                "when: crashed, after: 9s, crash: 1",
+                "at: 3s, every: 9s, pick: all, until: 5s");
+    }
+
+    @Test
+    void lineThatDoesNotActChangesNoExpectation() {
+        Set<Integer> idleKinds = new TreeSet<>();
+        Set<Boolean> results = new TreeSet<>();
+        int kinds = drawIdleLines(new Random(0)).size();
+        for (int seed : Seeds.of(12, 100)) {
+            Random random = new Random(seed);
+            String text = """
+                    seed: %1$d
+                    until: 7s
+                    cluster: { algorithm: %2$s, nodes: 4 }
+                    expect:
+                      eventually: { agreed-leader: %3$s, not no-leader: %3$s, no-leader: %3$s, leads(3): %3$s }
+                      leads-to: [{ from: crashed, to: agreed-leader, within: %3$s }]
+                    faults:
+                      - { at: 2s, %4$s }
+                    """.formatted(
+                            seed,
+                            pick(random, "bully", "ring", "bully, safety: classic"),
+                            pick(random, "5ms", "100ms", "1s", "4s"),
+                            pick(
+                                    random,
+                                    "crash: leader, silent: true",
+                                    "crash: 2",
+                                    pick(random, drawFaults(4, random).toArray(String[]::new))));
+            ScenarioRun.Outcome plain = new ScenarioRun(ScenarioYaml.read("matrix", text)).run();
+            for (int kind = 0; kind < kinds; kind++) {
+                String longer = text + "  - { " + drawIdleLines(random).get(kind) + " }";
+                Scenario scenario = ScenarioYaml.read("matrix", longer);
+                ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run();
+                if (outcome.idleLines().containsKey(scenario.faults().get(1).text())) {
+                    assertThat(outcome.expectations()).as(longer).isEqualTo(plain.expectations());
+                    assertThat(outcome.unchecked()).as(longer).isEqualTo(plain.unchecked());
+                    idleKinds.add(kind);
+                    outcome.expectations().forEach(result -> results.add(result.held()));
+                }
+            }
+        }
+        assertThat(idleKinds).hasSizeGreaterThan(kinds - 4);
+        assertThat(results).containsExactly(false, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            partition: [[1, 2], [3, 4]]   | { at: 4s, heal: all }
+            cut: any--any                 | { at: 4s, heal: all }
+            crash: [3, 4]                 | { at: 3s, restart: 3 }, { at: 4s, restart: all }
+            pause: [3, 4]                 | { at: 3s, crash: [3, 4] }, { at: 4s, restart: all }
+            match: any any->any, do: hold | { at: 4s, release: any any->any }
+            """)
+    void faultThatAnotherEndsCountsOnlyUntilThen(String fault, String repair) {
+        for (String lasting : List.of("3s", "60s")) {
+            ScenarioRun.Outcome outcome =
+                    new ScenarioRun(ScenarioYaml.read("matrix", """
+                            until: 10s
+                            cluster: { nodes: 4 }
+                            faults: [{ at: 2s, %s, for: %s }, %s]
+                            expect: { eventually: { agreed-leader: 2s } }
+                            """.formatted(fault, lasting, repair))).run();
+
+            assertThat(outcome.explain(outcome.expectations().get(0)).get(0))
+                    .startsWith("the deadline counts from 4.000 s");
+            assertThat(outcome.held()).isTrue();
+        }
     }
 
     @ParameterizedTest

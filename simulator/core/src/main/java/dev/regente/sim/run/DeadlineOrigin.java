@@ -1,0 +1,139 @@
+package dev.regente.sim.run;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Finds the moment from which the deadlines of written expectations count: the last change of the cluster. A fault that
+ * hits nothing does not count, and one that another fault ends counts only until then. Both become known late, so the
+ * origin can move back in time, but only to one of the {@link #candidates}.
+ */
+final class DeadlineOrigin {
+    /** The time in which one fault is in force. */
+    static final class Period {
+        final long beginNanos;
+        final Supplier<String> description;
+        long endNanos;
+        /** Null until the fault is applied. */
+        private FaultEffect effect;
+
+        private BooleanSupplier isInForce = () -> true;
+
+        private Period(long beginNanos, long endNanos, Supplier<String> description) {
+            this.beginNanos = beginNanos;
+            this.endNanos = endNanos;
+            this.description = description;
+        }
+
+        private boolean hasActed() {
+            return effect != null && effect.explainMiss() == null;
+        }
+    }
+
+    private record ProcessState(NodeId node, int incarnation, boolean isUp, boolean isPaused) {}
+
+    private final Simulation simulation;
+    private final MessageFaultInterceptor messages;
+    private final long untilNanos;
+    /** Whether every fault counts until its planned end, as up to release 0.10. */
+    private final boolean countsAsPlanned;
+
+    private final List<Period> periods = new ArrayList<>();
+    private final Set<Long> candidates = new LinkedHashSet<>(List.of(0L));
+    private int healCount;
+
+    DeadlineOrigin(Scenario scenario, Simulation simulation, MessageFaultInterceptor messages) {
+        this.simulation = simulation;
+        this.messages = messages;
+        this.untilNanos = scenario.untilNanos();
+        this.countsAsPlanned = LibrarySettings.predatesRelease011(scenario.cluster());
+    }
+
+    /** @param description says what happens at the end of the period */
+    Period plan(long beginNanos, long endNanos, Supplier<String> description) {
+        Period period = new Period(beginNanos, endNanos, description);
+        periods.add(period);
+        candidates.add(endNanos);
+        return period;
+    }
+
+    /** Lets a period count if {@code effect} hits something. */
+    void recordEffect(Period period, FaultEffect effect) {
+        period.effect = effect;
+    }
+
+    /** Applies the fault of a period by calling {@code action}, and notes what can end it early. */
+    FaultEffect apply(Period period, Fault fault, Supplier<FaultEffect> action) {
+        List<ProcessState> before =
+                simulation.nodes().stream().map(this::stateOf).toList();
+        FaultEffect effect = action.get();
+        List<ProcessState> changed = before.stream()
+                .filter(state -> !isCurrent(state))
+                .map(state -> stateOf(state.node()))
+                .toList();
+        // The restore of an empty disk is listed as missed, but it restarts its node.
+        period.effect = changed.isEmpty() ? effect : FaultEffect.HIT;
+        if (fault instanceof Fault.Crash || fault instanceof Fault.Pause || fault instanceof Fault.Suspend) {
+            period.isInForce = () -> changed.stream().anyMatch(this::isCurrent);
+        } else if (fault instanceof Fault.Cut || fault instanceof Fault.Partition) {
+            int healsBefore = healCount;
+            period.isInForce = () -> healCount == healsBefore;
+        } else if (effect instanceof MessageFaultInterceptor.ActiveFault active) {
+            period.isInForce = () -> messages.isActive(active);
+        } else if (fault instanceof Fault.Heal) {
+            healCount++;
+        }
+        endUndonePeriods();
+        return effect;
+    }
+
+    private ProcessState stateOf(NodeId node) {
+        return new ProcessState(node, simulation.incarnation(node), simulation.isUp(node), simulation.isPaused(node));
+    }
+
+    private boolean isCurrent(ProcessState state) {
+        return state.equals(stateOf(state.node()));
+    }
+
+    /** Must be called after each start and each crash. */
+    void endUndonePeriods() {
+        for (Period period : periods) {
+            if (!countsAsPlanned && simulation.now() < period.endNanos && !period.isInForce.getAsBoolean()) {
+                period.endNanos = simulation.now();
+                candidates.add(period.endNanos);
+            }
+        }
+    }
+
+    /** Returns the period that ends last, as far as it is known now; empty if no fault counts. */
+    Optional<Period> findLast() {
+        return periods.stream()
+                .filter(period -> countsAsPlanned
+                        || period.hasActed()
+                        || (period.effect == null && period.beginNanos <= untilNanos))
+                .reduce((last, next) -> next.endNanos >= last.endNanos ? next : last);
+    }
+
+    /** Returns the moments that may turn out to be the origin. None is added after its time has passed. */
+    Set<Long> candidates() {
+        return candidates;
+    }
+
+    /** Returns whether faults begin or end at the given moment, and none of them has hit anything so far. */
+    boolean isIdleAt(long nanos) {
+        List<Period> due = periods.stream()
+                .filter(period -> period.beginNanos == nanos || period.endNanos == nanos)
+                .toList();
+        return !countsAsPlanned && !due.isEmpty() && due.stream().noneMatch(Period::hasActed);
+    }
+}
