@@ -127,6 +127,15 @@ final class FaultApplier {
             return awaitEvent(lasting, nodes, event -> event.kind() == Occurrence.Kind.PERSIST_FAILED, NO_WRITE);
         } else if (fault instanceof Fault.SlowDisk) {
             return awaitEvent(lasting, nodes, event -> !event.written().isEmpty(), NO_WRITE);
+        } else if (fault instanceof Fault.SlowNode && lasting > 0 && !predatesRelease011) {
+            // A node may still work on its first event when the fault is over.
+            FaultEffect handled = awaitEvent(lasting, nodes, event -> event.event() != null, NO_EVENT);
+            boolean[] isBusy = {false};
+            scheduleAfter(
+                    lasting + 1,
+                    () -> isBusy[0] = nodes.stream()
+                            .anyMatch(id -> simulation.impairment(id).eventNanos() > 0));
+            return () -> isBusy[0] ? null : handled.explainMiss();
         } else if (fault instanceof Fault.SlowNode || fault instanceof Fault.DriftClock) {
             return awaitEvent(lasting, nodes, event -> event.event() != null, NO_EVENT);
         } else if (fault instanceof Fault.FlapNode) {

@@ -99,6 +99,8 @@ class CombinedFaultsTest {
             { at: 1s, crash: 1, for: 2s }, { at: 2s, slow-link: 3->1, by: 1s, for: 500ms } |
             { at: 1s, cut: 3--1, for: 2s }, { at: 2s, match: any 3->1, do: hold, nth: 1, for: 1500ms } |
             { at: 1s, cut: 3--1, for: 2s }, { at: 2s, match: any 3->1, do: duplicate } |
+            { at: 1s, slow-node: 1, by: 2s, for: 1s }                                  |
+            { at: 1s, slow-node: 1, by: 2s, for: 1us }                                 | handled no event
             { when: not sent(ELECTON), crash: 1, for: 1s }                             | a negated moment
             """)
     void faultThatCannotMatterIsListed(String faults, String reason) {
