@@ -220,7 +220,10 @@ class ReleasedDataIT {
         "0.8, restored, 1",
         "0.9, three, 1",
         "0.9, named, 1",
-        "0.9, restored, 1"
+        "0.9, restored, 1",
+        "0.10, three, 1",
+        "0.10, named, 1",
+        "0.10, restored, 1"
     })
     void storedVotersAreRead(String release, String story, long lastToken) throws Exception {
         unpack(release);
@@ -263,7 +266,7 @@ class ReleasedDataIT {
 
     /** Three voters were stopped, and node 1 was forced to go on alone. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10"})
     void forcedDirectoryLeadsAlone(String release) throws Exception {
         unpack(release);
         Election forced = startOrders("forced", 1, LoopbackPorts.peers(3));

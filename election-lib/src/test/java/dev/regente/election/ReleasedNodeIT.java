@@ -36,7 +36,7 @@ class ReleasedNodeIT {
     }
 
     private void eachNodeLeadsInTurn(Path key) throws Exception {
-        String peers = LoopbackPorts.peers(10);
+        String peers = LoopbackPorts.peers(11);
         try (URLClassLoader first = release("0.1");
                 URLClassLoader second = release("0.2");
                 URLClassLoader third = release("0.3");
@@ -45,7 +45,8 @@ class ReleasedNodeIT {
                 URLClassLoader sixth = release("0.6");
                 URLClassLoader seventh = release("0.7");
                 URLClassLoader eighth = release("0.8");
-                URLClassLoader ninth = release("0.9")) {
+                URLClassLoader ninth = release("0.9");
+                URLClassLoader tenth = release("0.10")) {
             List<Class<?>> versions = List.of(
                     first.loadClass(ReleasedNode.class.getName()),
                     ReleasedNode.class,
@@ -56,7 +57,8 @@ class ReleasedNodeIT {
                     sixth.loadClass(ReleasedNode.class.getName()),
                     seventh.loadClass(ReleasedNode.class.getName()),
                     eighth.loadClass(ReleasedNode.class.getName()),
-                    ninth.loadClass(ReleasedNode.class.getName()));
+                    ninth.loadClass(ReleasedNode.class.getName()),
+                    tenth.loadClass(ReleasedNode.class.getName()));
             assertThat(versions).doesNotHaveDuplicates();
             try {
                 for (int id = 1; id <= versions.size(); id++) {
@@ -64,7 +66,7 @@ class ReleasedNodeIT {
                             .getConstructor(int.class, String.class, Path.class, Path.class)
                             .newInstance(id, peers, dir.resolve("n" + id), key));
                 }
-                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2, 7, 2, 8, 2, 9, 2, 10, 2}) {
+                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2, 7, 2, 8, 2, 9, 2, 10, 2, 11, 2}) {
                     lead(next);
                 }
             } finally {
