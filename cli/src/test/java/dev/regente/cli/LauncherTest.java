@@ -372,6 +372,32 @@ class LauncherTest {
         assertThat(owner).hasContent(String.valueOf(ProcessHandle.current().pid()));
     }
 
+    /** Another start acts right after this one has read the id of a builder that has ended. */
+    @ParameterizedTest
+    @CsvSource({"':', builds", "'echo $OTHER >.regente/lock/pid', waits", "'mkdir -p .regente/lock.$ENDED', waits"})
+    @DisabledOnOs(OS.WINDOWS)
+    void staleLockIsDeletedByOnlyOneStart(String otherStart, String expected) throws Exception {
+        Map<String, String> tools = Map.of(
+                "cat", "PATH=${PATH#*:}; cat \"$@\"; " + otherStart,
+                "mvn", "echo ERROR builds; exit 1",
+                "sleep", "echo waits; kill $PPID");
+        for (Map.Entry<String, String> tool : tools.entrySet()) {
+            Path script = Files.writeString(dir.resolve(tool.getKey()), "#!/bin/sh\n" + tool.getValue() + "\n");
+            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        String ended = String.valueOf(Integer.MAX_VALUE);
+        Files.writeString(Files.createDirectories(home.resolve(".regente/lock")).resolve("pid"), ended + "\n");
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME", fakeJdk("21") + "",
+                "REGENTE_NO_BUILD", "",
+                "ENDED", ended,
+                "OTHER", ProcessHandle.current().pid() + "",
+                "PATH", dir + ":" + System.getenv("PATH"));
+
+        assertThat(run(home, environment, "./regente", "key").out()).contains(expected);
+        assertThat(Files.exists(home.resolve(".regente/lock"))).isEqualTo(expected.equals("waits"));
+    }
+
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void longWaitForABuildNamesTheLock() throws Exception {
