@@ -339,7 +339,11 @@ public final class ProcessCluster implements AutoCloseable {
     private void killAll() {
         // Only Windows keeps the id of an ended process, and knows its orphans. Elsewhere a stranger may have that id.
         nodes.keySet().stream().filter(id -> runs(id) || isWindows()).forEach(id -> {
-            List<ProcessHandle> started = process(id).descendants().toList();
+            // Unlike descendants(), children() leaves out the orphans of an earlier process with the same id.
+            List<ProcessHandle> started = process(id)
+                    .children()
+                    .flatMap(child -> Stream.concat(Stream.of(child), child.descendants()))
+                    .toList();
             process(id).destroyForcibly();
             started.forEach(ProcessHandle::destroyForcibly);
         });

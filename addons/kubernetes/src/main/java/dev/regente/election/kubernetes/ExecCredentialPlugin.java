@@ -13,6 +13,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +132,10 @@ final class ExecCredentialPlugin implements ApiServerAccess.Tokens {
             return BackgroundTask.start("plugin", () -> readOutput(process))
                     .await(LIMIT_MILLIS, this::createTimeoutException);
         } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            // Unlike descendants(), children() leaves out the orphans of an earlier process with the same id.
+            process.children()
+                    .flatMap(child -> Stream.concat(Stream.of(child), child.descendants()))
+                    .forEach(ProcessHandle::destroyForcibly);
             process.toHandle().destroyForcibly();
         }
     }

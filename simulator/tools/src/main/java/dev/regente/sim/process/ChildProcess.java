@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A child process with which the simulator exchanges lines of text over standard input and output. Only one thread at a
@@ -79,7 +80,10 @@ final class ChildProcess implements AutoCloseable {
         if (!process.isAlive() && File.separatorChar == '/') {
             return;
         }
-        ProcessHandle[] descendants = process.descendants().toArray(ProcessHandle[]::new);
+        // Unlike descendants(), children() leaves out the orphans of an earlier process with the same id.
+        ProcessHandle[] descendants = process.children()
+                .flatMap(child -> Stream.concat(Stream.of(child), child.descendants()))
+                .toArray(ProcessHandle[]::new);
         // Use the handle, because Process.destroyForcibly() would wait for a thread that is blocked writing to the
         // process.
         process.toHandle().destroyForcibly();
