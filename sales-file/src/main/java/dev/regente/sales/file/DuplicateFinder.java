@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -225,6 +226,8 @@ public final class DuplicateFinder {
         ShiftedLines lines = new ShiftedLines();
         file.<RuntimeException>readSales(row -> {
             if (row.otherDates().isEmpty()) {
+                int content = contents.indexOf(contentKey(row));
+                lines.addUnshifted(row, content >= 0 && similar.get(content) > 0 && !isRecorded(row));
                 return;
             }
             List<String> dates = Stream.concat(Stream.of(row.date()), row.otherDates().stream())
@@ -246,8 +249,7 @@ public final class DuplicateFinder {
                 voidedLines.set(row.line(), isKnown);
                 int own = all[dates.indexOf(row.date())];
                 if (Arrays.stream(all).anyMatch(each -> similar.get(each) > 0)) {
-                    LocalDate lastDay = days.apply(dates.get(dates.size() - 1));
-                    lines.add(row.line(), lastDay, own, content == own ? new int[] {own} : all);
+                    lines.add(row, dates, own, content == own ? new int[] {own} : all);
                 }
             }
         });
@@ -259,30 +261,39 @@ public final class DuplicateFinder {
     }
 
     /**
-     * Matches the shifted lines with similar sales of their own day. A similar sale of another day only causes a note,
-     * with one exception: if this file was imported before and nothing else of it is missing, an earlier release has left
-     * the line out as a duplicate, and repeating the import must not record it.
+     * Matches the shifted lines with similar sales. A sale of another day counts too, because an earlier release may have
+     * recorded the line there. It only causes a note if the rest of the file {@linkplain ShiftedLines#areOnNewDays shows no
+     * overlap} on these days, with one exception: if this file was imported before and nothing else of it is missing, an
+     * earlier release has left the line out as a duplicate, and repeating the import must not record it.
      */
     private void matchShiftedLines(ShiftedLines lines, TextCounters unclaimed) {
         int count = unrecordedLines.cardinality();
-        BitSet onOwnDay = lines.claimSales(unclaimed, line -> false);
+        BitSet onOwnDay = lines.claimSales(unclaimed, (dates, line) -> false);
         // Voided lines match on another day only if all of them seem to have been recorded again.
-        boolean isComplete =
-                voidedCount == 0 && lines.claimSales(unclaimed, line -> true).cardinality() == count;
-        BitSet onAnyDay = lines.claimSales(unclaimed, line -> isComplete || !voidedLines.get(line));
-        int onOtherDays = onAnyDay.cardinality() - onOwnDay.cardinality();
+        boolean isComplete = voidedCount == 0
+                && lines.claimSales(unclaimed, (dates, line) -> true).cardinality() == count;
+        BiPredicate<ShiftedLines.Dates, Integer> mayChangeDay = (dates, line) -> isComplete || !voidedLines.get(line);
+        BitSet onAnyDay = lines.claimSales(unclaimed, mayChangeDay);
         boolean wereLeftOut = wasImported
-                && onOtherDays > 0
                 && sameCount + similarCount + voidedCount + count >= lineCount
                 && unrecordedLines.stream().allMatch(line -> voidedLines.get(line) || onAnyDay.get(line));
-        similarLines.or(wereLeftOut ? onAnyDay : onOwnDay);
+        BitSet leftOut = wereLeftOut
+                ? onAnyDay
+                : lines.claimSales(unclaimed, mayChangeDay.and((dates, line) -> !lines.areOnNewDays(dates)));
+        similarLines.or(leftOut.cardinality() > onOwnDay.cardinality() ? leftOut : onOwnDay);
         similarCount += similarLines.cardinality();
         voidedLines.andNot(similarLines);
         voidedCount += voidedLines.cardinality();
-        if (onOtherDays > 0) {
-            onAnyDay.andNot(onOwnDay);
-            notes.accept(new FileSummary.Note(
-                    wereLeftOut ? "other-day-left-out" : "other-day", List.of(onOtherDays, onAnyDay.nextSetBit(0))));
+        noteFurtherLines("other-day-left-out", similarLines, onOwnDay);
+        noteFurtherLines("other-day", onAnyDay, similarLines);
+    }
+
+    /** If {@code lines} are more than {@code others}, adds a note with the difference and the first further line. */
+    private void noteFurtherLines(String word, BitSet lines, BitSet others) {
+        int count = lines.cardinality() - others.cardinality();
+        if (count > 0) {
+            int first = lines.stream().filter(line -> !others.get(line)).min().orElseThrow();
+            notes.accept(new FileSummary.Note(word, List.of(count, first)));
         }
     }
 

@@ -390,7 +390,7 @@ public final class SalesFile {
         return new UnusableFileException(reason, columns.heading(SaleField.ID), id).withColumns(columns);
     }
 
-    private void addNotes(SaleVisitor<?> visitor) {
+    private void addNotes(SaleVisitor<?> visitor) throws IOException {
         file.chosenSheet().ifPresent(sheet -> visitor.onNote("sheet", sheet));
         if (file.summaryLine() > 0) {
             visitor.onNote("summary", file.summaryLine(), file.headerLine());
@@ -404,7 +404,12 @@ public final class SalesFile {
         if (format.order() == ParsedDate.Order.MONTH_FIRST) {
             visitor.onNote("month-first");
         }
-        ambiguityDetector.amountDetector().findUnusedColumns().stream()
+        AmountColumnDetector amounts = ambiguityDetector.amountDetector();
+        if (!isAmountGiven && questions.stream().noneMatch(question -> question.kind() == ImportQuestion.Kind.AMOUNT)) {
+            String label = columns().label(columns().getFirstColumnIndex(SaleField.AMOUNT));
+            amounts.findSumAsUnitPrices(preview()).ifPresent(sum -> visitor.onNote("unit-price", label, sum));
+        }
+        amounts.findUnusedColumns().stream()
                 .limit(MAX_UNUSED)
                 .forEach(column -> visitor.onNote("not-counted", column.text(), column.sum()));
     }

@@ -156,9 +156,7 @@ final class SalesFileScanner<E extends Exception> {
         Set<Integer> used = new HashSet<>(parser.dateReader().usedColumns());
         used.addAll(parser.cellValueRules().answeredColumns());
         used.addAll(format.debitMarkers().keySet());
-        if (options.answers().orderNumberColumn().isPresent() || reportedNotes.contains("order")) {
-            used.add(orders.orderColumn());
-        }
+        used.addAll(orders.usedColumns());
         if (columns.hasUnitPrices()) {
             used.add(columns.findQuantityColumn());
         }

@@ -1,20 +1,27 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.file.text.TextCounters;
-import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * The {@linkplain DuplicateFinder shifted lines} that may be similar to a recorded sale. There may be millions, so they
  * are packed into arrays.
  */
 final class ShiftedLines {
+    /** The store and the ISO dates that a group of lines has in common: their own, their first and their last. */
+    record Dates(String store, String own, String first, String last) {}
+
     /**
-     * The lines with one last day. Each has its negated number, and then its contents in the order of their dates. Each
+     * The lines with the same {@link Dates}. Each has its negated number, and then its contents in the order of their dates. Each
      * content is doubled, and the line's own has one added.
      */
     private static final class Day {
@@ -29,11 +36,36 @@ final class ShiftedLines {
         }
     }
 
-    private final Map<LocalDate, Day> byLastDay = new TreeMap<>();
+    private final Map<Dates, Day> byLastDay = new TreeMap<>(Comparator.comparing(Dates::last)
+            .thenComparing(Dates::own)
+            .thenComparing(Dates::first)
+            .thenComparing(Dates::store));
 
-    void add(int number, LocalDate lastDay, int ownContent, int[] contents) {
-        Day day = byLastDay.computeIfAbsent(lastDay, any -> new Day());
-        day.add(-number);
+    /** For each store and day that has unshifted lines, whether any of them is similar to a recorded sale. */
+    private final Map<String, Boolean> overlaps = new HashMap<>();
+
+    private boolean hasOverlap;
+
+    void addUnshifted(SaleRow row, boolean isSimilar) {
+        hasOverlap |= isSimilar;
+        overlaps.merge(row.store() + row.date(), isSimilar, Boolean::logicalOr);
+    }
+
+    /**
+     * Returns whether the lines' own day has unshifted lines, and none of their days has a similar one. Lines of the early
+     * morning need a file without any overlap, because the earlier export may have ended right after them.
+     */
+    boolean areOnNewDays(Dates dates) {
+        return overlaps.containsKey(dates.store() + dates.own())
+                && !(hasOverlap && dates.own().equals(dates.last()))
+                && Stream.of(dates.first(), dates.own(), dates.last())
+                        .noneMatch(date -> overlaps.getOrDefault(dates.store() + date, false));
+    }
+
+    void add(SaleRow row, List<String> sortedDates, int ownContent, int[] contents) {
+        Dates dates = new Dates(row.store(), row.date(), sortedDates.get(0), sortedDates.get(sortedDates.size() - 1));
+        Day day = byLastDay.computeIfAbsent(dates, any -> new Day());
+        day.add(-row.line());
         for (int content : contents) {
             day.add(2 * content + (content == ownContent ? 1 : 0));
         }
@@ -43,19 +75,20 @@ final class ShiftedLines {
      * Returns the numbers of the lines that find a sale. The earliest lines choose first, and each takes the earliest
      * sale, as later lines may need the others.
      *
-     * @param mayChangeDay whether the line with this number may take a sale of another day than its own
+     * @param mayChangeDay whether the line with these dates and this number may take a sale of another day than its own
      */
-    BitSet claimSales(TextCounters sales, IntPredicate mayChangeDay) {
+    BitSet claimSales(TextCounters sales, BiPredicate<Dates, Integer> mayChangeDay) {
         TextCounters unclaimed = sales.copy();
         BitSet matched = new BitSet();
         int line = 0;
-        for (Day day : byLastDay.values()) {
+        for (Map.Entry<Dates, Day> group : byLastDay.entrySet()) {
+            Day day = group.getValue();
             for (int i = 0; i < day.size; i++) {
                 int value = day.values[i];
                 if (value < 0) {
                     line = -value;
                 } else if (!matched.get(line)
-                        && (value % 2 == 1 || mayChangeDay.test(line))
+                        && (value % 2 == 1 || mayChangeDay.test(group.getKey(), line))
                         && unclaimed.decrement(value / 2)) {
                     matched.set(line);
                 }

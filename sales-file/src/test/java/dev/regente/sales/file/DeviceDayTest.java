@@ -72,10 +72,8 @@ class DeviceDayTest {
                 leftOut += Collections.frequency(earlier.importFile(form, file, SHOP, device), "other-day-left-out");
                 assertThat(earlier.dates()).as("%s", file).hasSize(10).isEqualTo(dates);
             }
-            List<String> notes = earlier.importFile(form, lines, SHOP, device);
-            if (hasIds || !notes.contains("other-day")) {
-                assertThat(earlier.dates()).hasSizeBetween(hasIds ? 12 : 10, 12);
-            }
+            earlier.importFile(form, lines, SHOP, device);
+            assertThat(earlier.dates()).as("%s", lines).hasSize(12);
         }
         assertThat(leftOut == 0).isEqualTo(hasIds);
     }
@@ -90,6 +88,54 @@ class DeviceDayTest {
         assertThat(servers.importFile(form, monday, SHOP, ZoneOffset.UTC)).doesNotContain("other-day");
         assertThat(servers.dates())
                 .containsExactly("2025-07-14", "2025-07-14", "2025-07-13", "2025-07-13", "2025-07-13");
+    }
+
+    /** An earlier release has recorded the first export under the days in UTC. */
+    @ParameterizedTest
+    @CsvSource({
+        "13T00:40 13T15:00 14T01:30 14T15:00, 13T00:40 13T15:00 14T01:30 14T15:00 15T01:00 15T15:00",
+        "13T15:00 14T01:30, 13T15:00 14T01:30 14T02:00 14T15:00",
+        "13T01:00 15T01:00, 13T01:00 15T01:00 17T01:00",
+        "14T01:00, 14T01:00 14T15:00",
+        "14T01:00 14T15:00, 13T15:00 14T01:00 14T15:00 14T16:00 15T15:00",
+        "13T15:00 14T01:00, 13T14:00 13T15:00 14T01:00",
+        "13T15:00 14T01:00, 14T01:00 13T15:00"
+    })
+    void firstOverlappingExportAfterAnUpgradeDoublesNothing(String first, String second) throws IOException {
+        List<Line> earlier = pricedByTime(first);
+        List<Line> later = pricedByTime(second);
+        for (Form form : List.of(Form.TIME_COLUMN, Form.DATE_CELL)) {
+            ImportedSales shop = new ImportedSales();
+            shop.importFile(form, earlier, ZoneOffset.UTC, ZoneOffset.UTC);
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThat(shop.importFile(form, later, SHOP, SHOP)).containsExactly("other-day-left-out");
+                assertThat(shop.sales.values())
+                        .map(Recorded::amount)
+                        .containsExactlyInAnyOrderElementsOf(later.stream()
+                                .map(line -> line.amount() + ".00")
+                                .toList());
+                // The second attempt may follow an interrupted import.
+                shop.sales.values().removeIf(sale -> sale.date().equals("2025-07-15") && later.size() > 3);
+            }
+        }
+    }
+
+    private static List<Line> pricedByTime(String times) {
+        return tickets(times.split(" ")).stream()
+                .map(line -> new Line(
+                        "",
+                        line.time(),
+                        line.time().getDayOfMonth() * 100 + line.time().getHour()))
+                .toList();
+    }
+
+    @Test
+    void eveningOfANewDayIsRecordedAlthoughEarlierDaysOverlap() throws IOException {
+        servers.importFile(Form.TEXT, tickets("11T17:00", "14T15:00"), SHOP, SHOP);
+
+        assertThat(servers.importFile(Form.TEXT, tickets("11T17:00", "13T17:00", "14T00:30"), SHOP, SHOP))
+                .containsExactly("other-day");
+        assertThat(servers.dates()).containsExactly("2025-07-11", "2025-07-14", "2025-07-13", "2025-07-13");
     }
 
     @Test

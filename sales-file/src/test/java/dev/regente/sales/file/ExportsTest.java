@@ -200,6 +200,30 @@ class ExportsTest {
         assertThat(upload.offeredAnswers()).containsExactly("store-name=Bakery=centro");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Produto;Quantidade;Valor/Lápis;10;2,00/Caderno;3;15,00   |                         | 17.00 [Valor, 65.00]
+            Qty;Total/2;5.00/3;-1.00                                 |                         | 4.00 [Total, 7.00]
+            Produto;Qtd;Valor/Lápis;1;2,00/Caderno;1;15,00           |                         | 17.00
+            Produto;Qtd;Valor/Lápis;10;20,00/Lápis;3;6,00            |                         | 26.00
+            Qtd;Unitário;Valor/10;2,00;20,00/3;15,00;45,00           |                         | 65.00
+            Qtd;Valor pago/10;2,00/3;15,00                           |                         | 17.00
+            Name;Total;Qty;Item price/#1;50.00;2;20.00/#1;;1;10.00   |                         | 50.00
+            Quantidade;Valor/10;2,00/3;15,00                         | column=amount=Valor     | 17.00
+            Quantidade;Valor/10;2,00/3;15,00                         | column=unit-price=Valor | 65.00
+            """)
+    void amountBesideAQuantityGetsANoteUnlessItsMeaningIsKnown(String text, String answer, String expected)
+            throws Exception {
+        Upload upload = Upload.check(file(text), answer == null ? List.of() : List.of(answer));
+
+        assertThat(upload.file().questions()).isEmpty();
+        assertThat(upload.summary().notes().stream()
+                        .filter(note -> note.word().equals("unit-price"))
+                        .map(note -> " " + note.arguments())
+                        .reduce(upload.summary().overallTotals().total().toString(), String::concat))
+                .isEqualTo(expected);
+    }
+
     @Test
     void unusedColumnsOfMoneyAreNamedWithTheirSums() throws Exception {
         Upload upload = Upload.check(

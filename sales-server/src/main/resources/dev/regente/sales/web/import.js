@@ -297,7 +297,7 @@ function sum(name, total) {
 }
 
 function noteText({ note: word, values }) {
-  return say('import.note.' + word, ...values.map((value, index) => (['other-total', 'not-counted'].includes(word) && index > 0 ? money(value) : value)));
+  return say('import.note.' + word, ...values.map((value, index) => (['other-total', 'not-counted', 'unit-price'].includes(word) && index > 0 ? money(value) : value)));
 }
 
 function badLine({ line, reason, detail, value }) {

@@ -196,8 +196,8 @@ class ImportRoutesIT {
 
         JsonNode longer = preview(seller, "&deviceZone=UTC", file + "martins-2,2026-01-01 01:40:00,7.00/");
 
-        assertThat(longer.path("batches").findValuesAsText("date")).containsExactly("2025-12-31", "2025-12-31");
-        assertThat(longer.path("notes").findValuesAsText("note")).contains("other-day");
+        assertThat(longer.path("batches").findValuesAsText("date")).containsExactly("2025-12-31");
+        assertThat(longer.path("notes").findValuesAsText("note")).contains("other-day-left-out");
     }
 
     @Test

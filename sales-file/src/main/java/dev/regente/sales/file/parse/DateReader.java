@@ -28,6 +28,10 @@ public final class DateReader {
             "(time ?)?zone( name| id| offset)?|tz|(utc |tz )?offset|fuso( horario)?|zona( horaria)?|zeitzone");
     private static final Pattern OTHER_ZONE = Pattern.compile("\\b(local|brt|utc|gmt)\\b");
 
+    /** Matches the part of a heading that names a zone other than UTC. */
+    private static final Pattern LOCAL_ZONE =
+            Pattern.compile(" ?\\b(local|(de )?brasilia|brt|[ecmp][sd]t|ces?t|(utc|gmt) 0*[1-9]\\d*( \\d+)?)\\b");
+
     /** Matches a part of a date that gives a time other than midnight. */
     private static final Pattern TIME_OF_DAY = Pattern.compile("[1-9]0?[:h]|[:h]0?[1-9]|^\\d{5}[.,]0*[1-9]");
 
@@ -56,9 +60,12 @@ public final class DateReader {
                 dateColumn >= 0 && (isDateInUtc || !OTHER_ZONE.matcher(heading).find());
         Predicate<String> isTime =
                 name -> mayBeUtc && isTimeHeading(HeadingPatterns.removeUtc(name), HeadingPatterns.removeUtc(heading));
+        Predicate<String> isLocalTime = name -> LOCAL_ZONE.matcher(name).find()
+                && isTimeHeading(LOCAL_ZONE.matcher(name).replaceAll("").strip(), heading);
         // Of a local time and a time in UTC, the date belongs to the one whose heading agrees with its own.
         int agreeing = findColumn(columns, isTime.and(name -> HeadingPatterns.namesUtc(name) == isDateInUtc));
-        timeColumn = agreeing >= 0 ? agreeing : findColumn(columns, isTime);
+        boolean isDateLocal = !isDateInUtc && findColumn(columns, isLocalTime) >= 0;
+        timeColumn = isDateLocal ? -1 : agreeing >= 0 ? agreeing : findColumn(columns, isTime);
         isTimeInUtc = timeColumn >= 0 && HeadingPatterns.namesUtc(columns.normalizedHeading(timeColumn));
         zoneColumn = mayBeUtc ? findColumn(columns, ZONE_HEADING.asMatchPredicate()) : -1;
     }

@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,8 +92,10 @@ public final class OrderLineMerger {
     private final ColumnMapping columns;
     private final FileFormat format;
     private final SaleParser parser;
-    /** The index of the order number column, or -1 if each line is a sale of its own. */
-    private final int column;
+    /** The order number columns. A later one stands in for an empty cell, and merges only lines without an amount. */
+    private final List<Integer> numberColumns;
+
+    private final Set<Integer> usedColumns;
     /**
      * Maps each order to its first line, encoded by {@link #encodeLine}. The map is null unless the user named the
      * order number column with the import option {@code --once-per}.
@@ -134,23 +137,31 @@ public final class OrderLineMerger {
         boolean isOpen = !answers.hasOrderAnswer() && columns.hasField(SaleField.ORDER);
         mergesRepeats = isOpen && columns.hasOrderTotals();
         suspectsRepeats = isOpen && !mergesRepeats && columns.mayHaveOrderTotals();
-        column = answers.orderNumberColumn()
-                .map(label -> ColumnLabels.findColumnIndex(columns.header(), label))
-                .orElseGet(() -> !columns.hasTotals()
-                        ? -1
-                        : OrderColumnFinder.findOrderNumberColumns(columns).stream()
-                                .findFirst()
-                                .orElse(
-                                        columns.unknownColumns().contains(0)
-                                                        && columns.normalizedHeading(0)
-                                                                .equals("name")
-                                                ? 0
-                                                : -1));
+        numberColumns = answers.orderNumberColumn()
+                .map(label -> List.of(ColumnLabels.findColumnIndex(columns.header(), label)))
+                .orElseGet(this::findNumberColumns);
+        usedColumns = new HashSet<>(firstLines == null ? List.of() : numberColumns);
     }
 
-    /** Returns the index of the order number column, or -1 if each line is a sale of its own. */
-    public int orderColumn() {
-        return column;
+    private List<Integer> findNumberColumns() {
+        List<Integer> found = new ArrayList<>(OrderColumnFinder.findOrderNumberColumns(columns));
+        if (columns.unknownColumns().contains(0) && columns.normalizedHeading(0).equals("name")) {
+            found.add(0);
+        }
+        return columns.hasTotals() ? found : List.of();
+    }
+
+    /** Returns the order number columns that the user has named, or that have merged lines so far. */
+    public Set<Integer> usedColumns() {
+        return usedColumns;
+    }
+
+    /** Returns the first order number column in which a line has a value, or -1. */
+    private int findNumberColumn(Table.Line line) {
+        return numberColumns.stream()
+                .filter(index -> !ColumnMapping.cellAt(line.cells(), index).isEmpty())
+                .findFirst()
+                .orElse(-1);
     }
 
     /**
@@ -159,18 +170,25 @@ public final class OrderLineMerger {
      */
     public Item assignLineToOrder(Table.Line line, LocalDate dateAbove) {
         parser.setLine(line);
-        String number = column < 0 ? "" : ColumnMapping.cellAt(line.cells(), column);
-        if (number.isEmpty()) {
+        int column = findNumberColumn(line);
+        if (column < 0) {
             firstLineOfOrder = null;
             return null;
         }
-        boolean hasNumberAbove =
-                firstLineOfOrder != null && number.equals(ColumnMapping.cellAt(firstLineOfOrder.cells(), column));
         boolean lacksAmount = parser.fieldText(SaleField.AMOUNT).isEmpty();
+        boolean hasNumberAbove = firstLineOfOrder != null
+                && (lacksAmount || column == numberColumns.get(0))
+                && ColumnMapping.cellAt(line.cells(), column)
+                        .equals(ColumnMapping.cellAt(firstLineOfOrder.cells(), column));
+        Table.Line numbered = hasNumberAbove ? firstLineOfOrder : line;
+        String number = ColumnMapping.cellAt(numbered.cells(), findNumberColumn(numbered));
         Table.Line whole = hasNumberAbove ? inheritCells(line) : line;
         parser.setLine(whole);
         Item item = assignLineToOrder(whole, number, parser.buildGroupKey(format, dateAbove), lacksAmount);
         parser.setLine(line);
+        if (item != null && item.first() != line.number() && !item.isGuess()) {
+            usedColumns.add(column);
+        }
         return item;
     }
 
@@ -224,6 +242,7 @@ public final class OrderLineMerger {
         if (total == 0 || (lacksAmount && !followsHead)) {
             return null;
         }
+        boolean mayRepeat = followsHead && findNumberColumn(line) == numberColumns.get(0);
         long first = encodeLine(line);
         if (firstLines != null) {
             long earlier = firstLines.putIfAbsent(key, first);
@@ -231,9 +250,9 @@ public final class OrderLineMerger {
             if (!isReturn) {
                 laterRefunds.addOrderLine(number, storeAndDay, total, line.cells(), (int) (first / 2));
             }
-        } else if (followsHead && (mergesRepeats || lacksAmount)) {
+        } else if ((followsHead && lacksAmount) || (mayRepeat && mergesRepeats)) {
             first = encodeLine(firstLineOfOrder);
-        } else if (followsHead && suspectsRepeats && !hasOtherUnconvertedDay()) {
+        } else if (mayRepeat && suspectsRepeats && !hasOtherUnconvertedDay()) {
             return new Item(firstLineOfOrder.number(), line, fault, true, !storeAndDay.equals(groupOfLine));
         }
         if (!followsHead || first / 2 == line.number()) {

@@ -8,6 +8,7 @@ import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.SaleField;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -196,6 +197,19 @@ public final class AmountColumnDetector {
                 ? Optional.empty()
                 : Optional.of(
                         new ImportQuestion(ImportQuestion.Kind.AMOUNT, columns.label(chosen.index()), true, choices));
+    }
+
+    /** Returns the sum of quantity times amount, unless the file shows that the amounts are totals. */
+    public Optional<BigDecimal> findSumAsUnitPrices(OptionPreview preview) throws IOException {
+        if (!unitPrices.mayHaveUnitPrices()
+                || chosen.kind() == ColumnKind.FINAL
+                || others.stream().anyMatch(column -> column.kind().isPrice() && column.differsFromAmount())
+                || compareColumns().isInProduct(chosen)) {
+            return Optional.empty();
+        }
+        return preview.previewAnswers(List.of(multiplyByQuantity(chosen.index()))).stream()
+                .map(ImportQuestion.Choice::sum)
+                .findFirst();
     }
 
     /** Returns the monetary columns that the import does not use, each with its sum over the imported lines. */

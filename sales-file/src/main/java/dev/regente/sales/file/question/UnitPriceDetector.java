@@ -32,6 +32,8 @@ final class UnitPriceDetector {
     /** The number of times that a product's quantity and amount both changed. */
     private int otherAmounts;
 
+    private boolean hasQuantityAboveOne;
+
     UnitPriceDetector(ColumnMapping columns, AmountParser.Decimals decimals) {
         this.decimals = decimals;
         quantityColumn = columns.hasUnitPrices() ? -1 : columns.findQuantityColumn();
@@ -47,12 +49,15 @@ final class UnitPriceDetector {
 
     /** Adds a line that is imported as a sale. */
     void add(AmbiguityDetector.Entry entry) {
-        if (quantityColumn < 0 || productColumn < 0 || entry.counted() < 0) {
+        if (quantityColumn < 0 || entry.counted() < 0) {
             return;
         }
-        String product = ImportAnswers.toDisplayText(ColumnMapping.cellAt(entry.cells(), productColumn));
+        String product = productColumn < 0
+                ? ""
+                : ImportAnswers.toDisplayText(ColumnMapping.cellAt(entry.cells(), productColumn));
         BigDecimal quantity = AmountParser.parseQuantity(ColumnMapping.cellAt(entry.cells(), quantityColumn), decimals)
                 .orElse(BigDecimal.ZERO);
+        hasQuantityAboveOne |= quantity.compareTo(BigDecimal.ONE) > 0;
         boolean hasRoom = lastSales.size() < MAX_PRODUCTS || lastSales.containsKey(product);
         if (product.isEmpty() || quantity.signum() <= 0 || !hasRoom) {
             return;
@@ -66,5 +71,10 @@ final class UnitPriceDetector {
 
     boolean hasUnitPrices() {
         return sameAmounts > otherAmounts;
+    }
+
+    /** Returns whether a quantity is above 1, and repeated products do not show that the amounts are totals. */
+    boolean mayHaveUnitPrices() {
+        return hasQuantityAboveOne && sameAmounts >= otherAmounts;
     }
 }
