@@ -102,7 +102,7 @@
     <jimfs.version>1.3.2</jimfs.version>
     <jline.version>3.30.17</jline.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <mariadb.version>3.5.6</mariadb.version>
+    <mariadb.version>3.5.11</mariadb.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>
     <micrometer.version>1.16.9</micrometer.version>
