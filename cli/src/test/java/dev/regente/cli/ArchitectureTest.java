@@ -561,7 +561,7 @@ class ArchitectureTest {
     @Test
     void fewClassesAwaitOrSearchAProcessByItsId() {
         String allowed =
-                ".*\\.(ChildProcess|ExecCredentialPlugin|FailoverTrials|Machine|ProcessCluster|ProgramProcesses"
+                ".*\\.(ChildProcess(Test)?|ExecCredentialPlugin|FailoverTrials|Machine|ProcessCluster|ProgramProcesses"
                         + "|Programs|SecondJvmComparison|Stalls|Tlc)";
         for (JavaClasses classes : List.of(main, tests)) {
             noClasses()
