@@ -13,6 +13,7 @@ import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.ElectionSettings.Times;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.Rule;
@@ -50,6 +51,8 @@ final class RoleChanges implements Nominator.Confirmation {
     private long termFloor;
     /** The number of failed campaigns since the last stable leadership. */
     private int failures;
+    /** Whether this node has left a won term for a higher one since the last stable leadership. */
+    private boolean hasCampaignedAbove;
 
     RoleChanges(
             LocalNode node,
@@ -113,6 +116,7 @@ final class RoleChanges implements Nominator.Confirmation {
     /** Resets the back-off, the deadlines and the check of renewals, because the leadership has lasted. */
     void resetBackOff() {
         failures = 0;
+        hasCampaignedAbove = false;
         leader.renewals.reset();
         node.deadlines().reset();
     }
@@ -489,13 +493,24 @@ final class RoleChanges implements Nominator.Confirmation {
                 onCampaignFailed("superseded");
             }
         } else if (!leader.holdsToken() && !leader.canReachQuorumAmong(node.connectedPeers())) {
-            // The voters that elected this node have since voted in a higher term, and no other voter can be reached to
-            // acknowledge the won term. Waiting would cost two timeouts and a lease, so campaign again at once. Like a
-            // renewal, this needs no pre-vote.
-            node.explain("campaigns-above", "term", leader.leadTerm(), "promised", candidate.highestTerm());
-            leader.endLeadTerm(Reason.QUORUM_LOST);
-            campaign();
+            campaignAboveWonTerm();
         }
+    }
+
+    /**
+     * Leaves a won term that no reachable majority can acknowledge. Waiting would cost two timeouts and a lease, so this node
+     * campaigns again at once; like a renewal, that needs no pre-vote. The second time it backs off, because two rivals
+     * that cannot reach each other could otherwise outbid each other for ever.
+     */
+    private void campaignAboveWonTerm() {
+        if (hasCampaignedAbove) {
+            onCampaignFailed("superseded");
+            return;
+        }
+        hasCampaignedAbove = !node.settings().has(LegacyBehaviour.OUTBIDS_RIVAL);
+        node.explain("campaigns-above", "term", leader.leadTerm(), "promised", candidate.highestTerm());
+        leader.endLeadTerm(Reason.QUORUM_LOST);
+        campaign();
     }
 
     // ------------------------------------------------------------------ other members
@@ -655,5 +670,7 @@ final class RoleChanges implements Nominator.Confirmation {
         candidate.saveOrRestoreHighestTermAndRelease(state);
         termFloor = state.number("termFloor", termFloor);
         failures = state.integer("failures", failures);
+        hasCampaignedAbove =
+                state.optional("campaignedAbove", hasCampaignedAbove) && state.flag("campaignedAbove", true);
     }
 }

@@ -35,6 +35,8 @@ public enum LegacyBehaviour {
     STOPS_LAGGING_FOLLOWER,
     /** At {@code tokens}, a leader renews its term again and again to win back the voters of a rival, as up to release 0.9. */
     RENEWS_AGAINST_RIVAL,
+    /** A winner campaigns above a rival's term again and again without backing off, as up to release 0.10. */
+    OUTBIDS_RIVAL,
     /** A successor that has failed to win waits no longer, and gets the next transfer too, as up to release 0.10. */
     FORGETS_FAILED_TRANSFERS,
     /** A node that may not vote answers the probes of a preferred leader, as up to release 0.10. */
@@ -56,7 +58,11 @@ public enum LegacyBehaviour {
 
     /** What release 0.10 and all earlier ones did differently. */
     private static final Set<LegacyBehaviour> UP_TO_0_10 = Set.of(
-            FORGETS_FAILED_TRANSFERS, ANSWERS_PROBES_WITHOUT_VOTE, ASKS_WITH_SLOW_DISK, TRANSFERS_WITHOUT_CONNECTION);
+            OUTBIDS_RIVAL,
+            FORGETS_FAILED_TRANSFERS,
+            ANSWERS_PROBES_WITHOUT_VOTE,
+            ASKS_WITH_SLOW_DISK,
+            TRANSFERS_WITHOUT_CONNECTION);
 
     /** Returns the behaviour of a recording, given whether its nodes stagger, and which releases it predates. */
     public static Set<LegacyBehaviour> ofRecording(

@@ -170,6 +170,16 @@ class LeadershipTest {
     }
 
     @Test
+    void winnerThatIsOutbidASecondTimeBacksOff() {
+        node.receive(1, new VoteGranted(1, node.campaign(1)));
+        node.on(new Event.LinkDown<>(N2));
+        node.receive(1, new HeartbeatNack(1, 1, 6, 0));
+        node.receive(1, new VoteGranted(1, 7));
+        assertThat(node.receive(1, new HeartbeatNack(1, 7, 8, 0))).isEmpty();
+        assertThat(node.reasons).containsExactly("campaign-failed", "backs-off");
+    }
+
+    @Test
     void acknowledgementOfAReplacedDiskIsForgotten() {
         node.lead();
         node.effects.pass(500);
