@@ -94,7 +94,7 @@ class FaultScenariosTest {
                         .faults(FaultKind.CLOCK_DRIFT)
                         .draw(1)
                         .check())
-                .hasToString("[]");
+                .hasToString("[LIVENESS_JUDGED]");
         Observations crashes =
                 FaultScenarios.ofNodes(3).faults(FaultKind.CRASH).draw(1).check();
         assertThat(crashes.has(Observation.LEADER_CRASH)).isTrue();
