@@ -140,11 +140,22 @@ public final class StabilityChecks implements Checker {
             if (notice instanceof ElectionNotice.Elected && !node.equals(last)) {
                 last = node;
                 changes++;
-                leaders.checkIncrease(changes, node, world);
+                leaders.checkIncrease(changes, node, isRivalInSameElection(node, world), world);
             } else if (notice instanceof ElectionNotice.Revoked revoked) {
                 checkRevoked(node, revoked, world);
             }
         }
+    }
+
+    /**
+     * Returns whether a node was elected beside another leader, within the time that L1 allows for an election. At {@code
+     * tokens}, rivals that cannot reach each other may collide several times before their random back-off separates them.
+     */
+    private boolean isRivalInSameElection(NodeId elected, World world) {
+        return !leased
+                && world.now() - disturbances.calmSinceNanos() <= boundNanos
+                && world.nodes().stream()
+                        .anyMatch(other -> !other.equals(elected) && ElectionChecks.isLeaderNow(other, world));
     }
 
     private void checkTerm(NodeId node, long term, World world) {
@@ -153,7 +164,7 @@ public final class StabilityChecks implements Checker {
                 skippedTerms += term - highestTerm - 1;
             }
             highestTerm = term;
-            terms.checkIncrease(term - skippedTerms - disturbances.highestRequestedMinTerm(), node, world);
+            terms.checkIncrease(term - skippedTerms - disturbances.highestRequestedMinTerm(), node, false, world);
         }
     }
 
@@ -177,7 +188,8 @@ public final class StabilityChecks implements Checker {
             this.perDisturbance = perDisturbance;
         }
 
-        void checkIncrease(long value, NodeId node, World world) {
+        /** @param isRival whether the increase counts only in the whole run */
+        void checkIncrease(long value, NodeId node, boolean isRival, World world) {
             if (!timely) {
                 return;
             }
@@ -193,7 +205,7 @@ public final class StabilityChecks implements Checker {
                         property,
                         node,
                         value + " after " + disturbances.disturbanceCount() + " disturbances, at most " + most);
-            } else if (!disturbances.predatesRelease011) {
+            } else if (!disturbances.predatesRelease011 && !isRival) {
                 checkSinceCalm(node, world);
             }
         }
