@@ -57,7 +57,7 @@ public enum LegacyBehaviour {
             ACCEPTS_OUTDATED_NOMINATION));
 
     /** What release 0.10 and all earlier ones did differently. */
-    private static final Set<LegacyBehaviour> UP_TO_0_10 = Set.of(
+    private static final Set<LegacyBehaviour> UP_TO_0_10 = EnumSet.of(
             OUTBIDS_RIVAL,
             FORGETS_FAILED_TRANSFERS,
             ANSWERS_PROBES_WITHOUT_VOTE,
