@@ -126,7 +126,7 @@ public final class Members {
 
     /**
      * Removes a node. If it is the leader, it transfers leadership first. Blocks until a majority has stored the
-     * change.
+     * change. The removal of the leader is refused once every follower has failed to win after a transfer.
      */
     public void remove(int id, Consumer<String> progress) throws RefusedException, InterruptedException {
         throwIfRefused(client.change(new MemberRequest.Remove(NodeId.of(id), force), progress));

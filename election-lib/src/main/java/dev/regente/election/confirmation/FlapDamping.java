@@ -77,20 +77,16 @@ final class FlapDamping {
         if (leader == null || leader.equals(node.self())) {
             return;
         }
-        int before = countShortLeaderships(leader);
+        int before = countDoublings(history.get(leader), node.now());
         int after = lastHeardNanos - leadStartNanos < holdDownNanos() / 2
                 ? Math.min(MAX_DOUBLINGS, before + 1)
                 : Math.max(0, before - 1);
         history.put(leader, new WaitPenalty(after, node.now()));
     }
 
-    private int countShortLeaderships(NodeId id) {
-        return countDoublings(history.get(id), holdDownNanos(), node.now());
-    }
-
     /** Returns how many transfers a node has failed to win since it last led, without those that have expired. */
     int countFailedTransfers(NodeId id, long nowNanos) {
-        return countDoublings(failedTransfers.get(id), holdDownAfterFailureNanos(), nowNanos);
+        return countDoublings(failedTransfers.get(id), nowNanos);
     }
 
     /** Returns the time at which the last transfer to a node failed. Some transfer to it must have failed. */
@@ -99,27 +95,22 @@ final class FlapDamping {
     }
 
     /** Returns the doublings of a penalty, which may be null, after subtracting those that have expired. */
-    private static int countDoublings(WaitPenalty seen, long holdDownNanos, long nowNanos) {
+    private int countDoublings(WaitPenalty seen, long nowNanos) {
         if (seen == null) {
             return 0;
         }
         int remaining = seen.doublings();
         long calmNanos = nowNanos - seen.sinceNanos();
-        while (remaining > 0 && calmNanos >= CALM_WAITS * doubleWait(holdDownNanos, remaining)) {
-            calmNanos -= CALM_WAITS * doubleWait(holdDownNanos, remaining);
+        while (remaining > 0 && calmNanos >= CALM_WAITS * doubledHoldDownNanos(remaining)) {
+            calmNanos -= CALM_WAITS * doubledHoldDownNanos(remaining);
             remaining--;
         }
         return remaining;
     }
 
-    /** Doubles a wait, but only so far that {@code CALM_WAITS} times the result does not overflow. */
-    private static long doubleWait(long nanos, int doublings) {
-        return Math.min(nanos, (Long.MAX_VALUE / CALM_WAITS) >> doublings) << doublings;
-    }
-
-    /** Returns the hold-down, but at least one timeout, because doubling a tiny hold-down would delay nothing. */
-    private long holdDownAfterFailureNanos() {
-        return Math.max(holdDownNanos(), node.settings().timeoutNanos());
+    /** Doubles the hold-down, but only so far that {@code CALM_WAITS} times the result does not overflow. */
+    private long doubledHoldDownNanos(int doublings) {
+        return Math.min(holdDownNanos(), (Long.MAX_VALUE / CALM_WAITS) >> doublings) << doublings;
     }
 
     /** Returns how long a node must have followed before it may ask for the leadership, by this node's policy. */
@@ -138,9 +129,9 @@ final class FlapDamping {
      * @param ledNanos how long this node has led
      */
     long remainingWaitNanos(NodeId candidate, long followedNanos, long ledNanos) {
-        int failures = countFailedTransfers(candidate, node.now());
-        int doublings = Math.min(MAX_DOUBLINGS_WITH_FAILURES, failures + countShortLeaderships(candidate));
-        long waitNanos = doubleWait(failures > 0 ? holdDownAfterFailureNanos() : holdDownNanos(), doublings);
+        int doublings =
+                countDoublings(history.get(candidate), node.now()) + countFailedTransfers(candidate, node.now());
+        long waitNanos = doubledHoldDownNanos(Math.min(MAX_DOUBLINGS_WITH_FAILURES, doublings));
         // Require only nine tenths of the wait, because the other node has its own clock and starts counting when it
         // receives a heartbeat, which is before its answer arrives here.
         long requiredNanos = waitNanos / 10 * 9;

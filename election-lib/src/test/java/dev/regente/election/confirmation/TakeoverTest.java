@@ -224,7 +224,7 @@ class TakeoverTest {
         "4000, 20, false, 0, 921600",
         "4000, 1, false, 128000, 3600",
         "4000, 20, true, 0, 3600",
-        "1, 2, false, 0, 1800"
+        "4000000000, 8, false, 0, 518814677073"
     })
     void failedTransfersDoubleTheWaitUntilTheNodeLeads(
             long holdDownMillis, int failures, boolean leads, long calmMillis, long waitMillis) {
@@ -242,6 +242,6 @@ class TakeoverTest {
         }
         node.effects.pass(calmMillis);
         local.beginEvent(node.effects);
-        assertThat(damping.remainingWaitNanos(N1, 0, 0)).isEqualTo(waitMillis * MILLI);
+        assertThat(damping.remainingWaitNanos(N1, 0, 0) / MILLI).isEqualTo(waitMillis);
     }
 }

@@ -22,7 +22,7 @@ final class ProcessChannel extends FileChannel {
 
     @Override
     public void force(boolean metadata) throws IOException {
-        process.countCall();
+        process.beginFsync();
         sync.run();
     }
 

@@ -26,6 +26,7 @@ public final class ProcessFileSystem extends FileSystem {
     private final ProcessFileSystemProvider provider;
     private final String name = UUID.randomUUID() + ":";
     private int callsLeft;
+    private volatile Runnable beforeFsync = () -> {};
 
     ProcessFileSystem(VolatileDisk disk, FileSystem cache, int calls) {
         this.cache = cache;
@@ -75,6 +76,16 @@ public final class ProcessFileSystem extends FileSystem {
 
     static Path unwrap(Path path) {
         return path instanceof Proxy ? ((Wrapper) Proxy.getInvocationHandler(path)).path() : path;
+    }
+
+    /** Sets what each fsync of this process does first, such as waiting. */
+    public void setBeforeFsync(Runnable action) {
+        beforeFsync = action;
+    }
+
+    void beginFsync() {
+        beforeFsync.run();
+        countCall();
     }
 
     /** Lets the process make no more changes. */

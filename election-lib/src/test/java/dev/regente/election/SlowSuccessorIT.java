@@ -1,0 +1,112 @@
+package dev.regente.election;
+
+import static dev.regente.election.AwaitElection.awaitExplanation;
+import static dev.regente.election.AwaitElection.awaitVoters;
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.regente.election.files.ProcessFileSystem;
+import dev.regente.election.files.VolatileDisk;
+import dev.regente.election.tcp.LoopbackPorts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes over real sockets. The witness 1 and node 2 are healthy, and node 3 has a disk that a test can slow down. */
+class SlowSuccessorIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    @TempDir
+    Path directory;
+
+    private final List<Election> nodes = new ArrayList<>();
+    private final List<String> reasonsOfNode3 = new CopyOnWriteArrayList<>();
+    private VolatileDisk disk;
+    private Path slowDirectory;
+    private String peers;
+
+    @BeforeEach
+    void prepare() throws Exception {
+        disk = new VolatileDisk();
+        slowDirectory = disk.startProcess(Integer.MAX_VALUE).resolve("n3");
+        peers = LoopbackPorts.peers(3).replaceFirst(",", "/witness,");
+    }
+
+    @AfterEach
+    void closeAll() throws Exception {
+        setBeforeFsync(() -> {});
+        nodes.forEach(Election::close);
+        disk.close();
+    }
+
+    private void setBeforeFsync(Runnable action) {
+        ((ProcessFileSystem) slowDirectory.getFileSystem()).setBeforeFsync(action);
+    }
+
+    private Election start(int id, Preemption preemption) throws Exception {
+        Election node = Election.builder("slow")
+                .node(id)
+                .peers(peers)
+                .timeout(TIMEOUT)
+                .lease(Duration.ofSeconds(3))
+                .preemption(preemption)
+                .data(id == 3 ? slowDirectory : directory.resolve("n" + id))
+                .listener(event -> {
+                    if (id == 3) {
+                        reasonsOfNode3.add(event.reason());
+                    }
+                })
+                .build()
+                .start();
+        nodes.add(node);
+        return node;
+    }
+
+    @Test
+    void preferredLeaderAsksOnlyOnceItsDiskIsFast() throws Exception {
+        Preemption preemption = Preemption.afterStable(TIMEOUT.multipliedBy(4));
+        start(1, preemption);
+        await("node 2 leads", start(2, preemption)::isLeader);
+        setBeforeFsync(() -> new CompletableFuture<Void>()
+                .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join());
+        Election preferred = start(3, preemption);
+
+        awaitExplanation(preferred, "its disk is too slow to win an election");
+        reasonsOfNode3.removeIf("does-not-ask-for-the-lead"::equals);
+        await("a hold-down ends", () -> reasonsOfNode3.contains("does-not-ask-for-the-lead"));
+        assertThat(reasonsOfNode3).doesNotContain("asks-for-the-lead");
+
+        setBeforeFsync(() -> {});
+        await("node 3 leads", preferred::isLeader);
+    }
+
+    @Test
+    void removalOfTheLeaderStopsWhenNoFollowerWins() throws Exception {
+        start(1, Preemption.sticky());
+        Election leader = start(2, Preemption.sticky());
+        await("node 2 leads", leader::isLeader);
+        start(3, Preemption.sticky());
+        awaitVoters(nodes);
+        // Node 3 cannot store its vote for itself before node 2 has won again.
+        setBeforeFsync(() -> await("node 2 leads again", leader::isLeader));
+
+        assertThatThrownBy(() -> leader.members().remove(2, step -> {}))
+                .isInstanceOf(Members.RefusedException.class)
+                .hasMessageStartingWith("no follower can take over: [n3] got the leadership and failed to win");
+        assertThat(leader.isLeader()).isTrue();
+
+        setBeforeFsync(() -> {});
+        leader.members().remove(2, step -> {});
+        assertThat(nodes.get(2).members().list()).extracting(Members.Member::id).containsExactly(1, 3);
+    }
+}
