@@ -38,6 +38,7 @@ class ElectionProperties {
     static final List<String> LIVENESS = List.of(
             "leader-within-bound", // L1: a node that reaches a majority is elected
             "agreed-leader", // L1: after the last fault, all nodes agree
+            "stable-leader", // L2: while the faults stay the same, the leader does
             "followed-within-bound", // nodes that reach the leader follow it
             "one-leader-once-connected", // a stale disk stops when it meets the cluster
             "warned-before-loss", // a leader hears that its lease is at risk

@@ -126,6 +126,7 @@ public final class ElectionGuarantees {
             PropertyType.LEADER_CHANGES_BOUNDED.key(),
             PropertyType.FOLLOWED_WITHIN_BOUND.key(),
             PropertyType.UNDISTURBED_LEAD.key(),
+            PropertyType.STABLE_LEADER.key(),
             PropertyType.WARNED_BEFORE_LOSS.key()
         }) {
             claims.put(property, live);

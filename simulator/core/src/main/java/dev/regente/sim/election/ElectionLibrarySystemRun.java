@@ -177,6 +177,9 @@ final class ElectionLibrarySystemRun implements SystemRun {
                 new StabilityChecks(disturbances, grace, bound, messagesArriveInTime(), leased))) {
             all.add(disturbances.predatesRelease011 ? disableOnMembershipChange(liveness) : liveness);
         }
+        if (messagesArriveInTime() && !disturbances.predatesRelease011) {
+            all.add(new StableLeaderCheck(disturbances, bound));
+        }
         return List.copyOf(all);
     }
 

@@ -90,16 +90,16 @@ final class NodeHealth implements Checker {
                     : null;
         }
         boolean isUnhealthyNode = node != null && isUnhealthy(node);
+        boolean hasSlowNode = unhealthy.stream().anyMatch(id -> problems.get(id).isSlow());
         boolean isPromised =
                 switch (property) {
                     case "leader-within-bound" -> hasHealthyQuorum();
                     case "agreed-leader" -> hasHealthyQuorum() && !doHealthyNodesAgree();
                     case "followed-within-bound", "no-votes-when-cut-off", "warned-before-loss" -> !isUnhealthyNode;
-                    case "undisturbed-lead" -> node == null || reachesHealthyQuorum(node);
-                    case "terms-bounded", "leader-changes-bounded", "one-leader-once-connected" ->
-                        hasHealthyQuorum()
-                                && unhealthy.stream()
-                                        .noneMatch(id -> problems.get(id).isSlow());
+                    case "undisturbed-lead", "stable-leader" -> node == null || reachesHealthyQuorum(node);
+                    case "terms-bounded", "leader-changes-bounded" ->
+                        hasHealthyQuorum() && !(predatesRelease011 && hasSlowNode);
+                    case "one-leader-once-connected" -> hasHealthyQuorum() && !hasSlowNode;
                     default -> true;
                 };
         return isPromised

@@ -56,7 +56,8 @@ public enum PropertyType {
     NO_VOTES_WHEN_CUT_OFF(Needs.MAJORITY, Subject.UNREACHABLE_PEER),
     TERMS_BOUNDED(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER),
     LEADER_CHANGES_BOUNDED(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER),
-    UNDISTURBED_LEAD(Needs.LEASED + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD);
+    UNDISTURBED_LEAD(Needs.LEASED + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD),
+    STABLE_LEADER(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD);
 
     /** A state holds for a while, a moment is true for one event, and a check holds until its checker reports it. */
     enum Kind {

@@ -83,7 +83,11 @@ class NodeHealthTest {
             warned-before-loss    | slow-disk: [1, 2], by: 2s           | true
             warned-before-loss    | slow-node: 3, by: 2s                | false
             terms-bounded         | fail-disk: 1                        | true
-            terms-bounded         | slow-node: 1, by: 2s                | false
+            terms-bounded         | slow-node: 1, by: 2s                | true
+            terms-bounded         | slow-node: [1, 2], by: 2s           | false
+            stable-leader         | slow-disk: 1, by: 2s                | true
+            stable-leader         | fail-disk: 1                        | true
+            stable-leader         | slow-node: 3, by: 2s                | false
             one-leader-at-a-time  | slow-node: all, by: 2s              | true
             """)
     void excuseIsAsNarrowAsTheGuarantee(String property, String fault, boolean isViolation) {

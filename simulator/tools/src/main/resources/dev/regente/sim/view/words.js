@@ -67,7 +67,7 @@ const Words = {
     return text.split(/("[^"]*")/).map((part, i) => i % 2 ? part : Words.portuguese.reduce((said, [english, own]) => said.replace(english, own), part)).join("");
   },
   /** The simulator's own rules: what a rule of somebody else says stays as it was typed. */
-  rules: new Set(["one-leader-at-a-time", "one-leader-once-connected", "one-leader-per-term", "tokens-only-grow", "no-stale-writes", "acks-only-grow", "followed-within-bound", "paired-notices", "undisturbed-lead", "warned-before-loss"]),
+  rules: new Set(["one-leader-at-a-time", "one-leader-once-connected", "one-leader-per-term", "tokens-only-grow", "no-stale-writes", "acks-only-grow", "followed-within-bound", "paired-notices", "undisturbed-lead", "stable-leader", "warned-before-loss"]),
   detail(violation) { return Words.rules.has(violation.violation) ? Words.world(violation.detail) : violation.detail; },
   get(key, ...values) {
     const text = Words.all[Words.language][key];

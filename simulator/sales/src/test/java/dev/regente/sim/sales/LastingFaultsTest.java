@@ -1,0 +1,259 @@
+package dev.regente.sim.sales;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.protocol.LegacyBehaviour;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.World;
+import dev.regente.sim.election.ElectionChecks;
+import dev.regente.sim.election.ElectionProgram;
+import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Seeds;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Guarantees L1 and L2 under each {@link LastingFault}. The highest node restarts just before the fault begins, so that it
+ * campaigns, or asks for the leadership, under the fault. An ordinary build runs an evenly spaced sample.
+ */
+class LastingFaultsTest {
+    private static final long SECOND = 1_000_000_000L;
+    /** The faults begin at 3 s, and L2 holds 9 s later. */
+    private static final long SETTLED_NANOS = 12 * SECOND;
+
+    private static final Cluster SALES = new Cluster("bully", "tokens", true, SteadySalesSimulation::new);
+    private static final List<Cluster> CLUSTERS = listClusters();
+
+    private record Cluster(String algorithm, String safety, boolean prefers, Function<Scenario, SystemRun> runs)
+            implements SystemUnderTest {
+        @Override
+        public String name() {
+            return "election";
+        }
+
+        @Override
+        public String description() {
+            return equals(SALES) ? "sales" : algorithm + " at " + safety + (prefers ? " with a preferred leader" : "");
+        }
+
+        @Override
+        public SystemRun open(Scenario scenario) {
+            return runs.apply(scenario);
+        }
+    }
+
+    private static List<Cluster> listClusters() {
+        List<Cluster> all = new ArrayList<>(List.of(SALES));
+        for (String algorithm : List.of("bully", "ring")) {
+            for (String safety : List.of("tokens", "leased")) {
+                all.add(new Cluster(algorithm, safety, true, new ElectionSystem()::open));
+                all.add(new Cluster(algorithm, safety, false, new ElectionSystem()::open));
+            }
+        }
+        return all;
+    }
+
+    /** What happens once the cluster should have settled. No assumption excuses any of it. */
+    private static final class Measurement implements Checker {
+        String failure;
+        int endedLeaderships;
+        int transfers;
+        private int samples;
+        int samplesWithoutLeader;
+
+        @Override
+        public void after(Occurrence occurrence, World world) {
+            for (Notice notice : occurrence.notices()) {
+                if (notice instanceof ElectionNotice.Revoked revoked
+                        && revoked.reason() != ElectionNotice.Reason.RENEWED
+                        && world.now() > SETTLED_NANOS) {
+                    endedLeaderships++;
+                    transfers += revoked.reason() == ElectionNotice.Reason.HANDED_OFF ? 1 : 0;
+                }
+            }
+        }
+
+        void sample(Simulation world) {
+            boolean hasLeader = world.nodes().stream()
+                    .filter(node -> world.isUp(node) && !world.isPaused(node))
+                    .anyMatch(node -> ElectionChecks.isLeader(
+                            world.kernel(node, ElectionProgram.PART), world.localNanos(node, world.now())));
+            samples++;
+            samplesWithoutLeader += hasLeader ? 0 : 1;
+            world.at(world.now() + SECOND / 10, this::sample);
+        }
+
+        double percentWithoutLeader() {
+            return 100.0 * samplesWithoutLeader / samples;
+        }
+    }
+
+    private static Measurement run(Cluster cluster, LastingFault fault, int seconds, String... moreFaults) {
+        List<String> faults = new ArrayList<>(fault.toYaml());
+        faults.add("{ crash: " + fault.nodes()
+                + (cluster.prefers() ? ", at: 1500ms, for: 1s }" : ", at: 2900ms, for: 50ms }"));
+        faults.addAll(List.of(moreFaults));
+        Scenario scenario = ScenarioYaml.read(
+                "lasting",
+                String.join(
+                        "\n",
+                        "seed: " + Seeds.first(),
+                        "until: " + seconds + "s",
+                        "cluster: { algorithm: " + cluster.algorithm() + ", safety: " + cluster.safety() + ", nodes: "
+                                + fault.nodes() + (cluster.prefers() ? ", preemption: { afterStable: 3s } }" : " }"),
+                        "network: { latency: { uniform: [1ms, 5ms] } }",
+                        "faults: " + faults));
+        Measurement measured = new Measurement();
+        measured.failure = new ScenarioRun(cluster, scenario)
+                .runWithFaultInjector(live -> {
+                    live.simulation().watch(measured);
+                    live.simulation().at(SETTLED_NANOS, measured::sample);
+                })
+                .firstFailure();
+        return measured;
+    }
+
+    /** Returns the broken promise, if any. A preferred leader may ask once, and its failure may cost 1.5 s. */
+    private static Stream<String> check(Cluster cluster, LastingFault fault, int seconds) {
+        Measurement measured = run(cluster, fault, seconds);
+        boolean isException = fault.isAtLimitOfLease() && cluster.safety().equals("leased");
+        boolean isStable = measured.endedLeaderships == measured.transfers
+                && measured.transfers <= (cluster.prefers() ? 1 : 0)
+                && (measured.samplesWithoutLeader <= (cluster.prefers() ? 15 : 0) || !fault.leavesMajority());
+        return measured.failure.equals("none") && (isException ? measured.percentWithoutLeader() < 25 : isStable)
+                ? Stream.of()
+                : Stream.of(cluster.description() + ", " + fault + ": " + measured.endedLeaderships
+                        + " leaderships ended, no leader for " + measured.percentWithoutLeader()
+                        + " % of the time, failure: " + measured.failure);
+    }
+
+    /**
+     * Checks the combinations of a fault and a cluster whose numbers are {@code step} apart. The seed chooses the first. A
+     * step of 2 or 4 still reaches each fault, and each cluster in turn, because there are nine clusters.
+     */
+    private static void checkCombinations(List<LastingFault> faults, int step, int seconds) {
+        List<String> broken = IntStream.range(0, faults.size() * CLUSTERS.size())
+                .filter(number -> number % step == Seeds.first() % step)
+                .boxed()
+                .parallel()
+                .flatMap(number ->
+                        check(CLUSTERS.get(number % CLUSTERS.size()), faults.get(number / CLUSTERS.size()), seconds))
+                .toList();
+        assertThat(broken).isEmpty();
+    }
+
+    private static int choose(int usual, int inLongSweep) {
+        return Boolean.getBoolean("regente.long") ? inLongSweep : usual;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 29, 1", "4, 59, 1", "5, 701, 4"})
+    void leaderStaysWhicheverLinksAreBroken(int nodes, int usualStep, int longStep) {
+        checkCombinations(LastingFault.ofLinks(nodes).toList(), choose(usualStep, longStep), 20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 29, 1", "5, 149, 4"})
+    void leaderStaysBesideOneSickNode(int nodes, int usualStep, int longStep) {
+        checkCombinations(LastingFault.ofSingleNodes(nodes).toList(), choose(usualStep, longStep), 30);
+    }
+
+    /** The operator keeps asking. Each of three followers may fail after waits of 4, 8, 16 and 32 s. */
+    @Test
+    void removalOfTheLeaderLeavesALeaderWhicheverLinksAreBroken() {
+        List<LastingFault> faults =
+                LastingFault.ofLinks(4).filter(LastingFault::leavesMajority).toList();
+        int step = choose(8, 1);
+        for (int i = Seeds.first() % step; i < faults.size(); i += step) {
+            Cluster cluster = CLUSTERS.get(i % CLUSTERS.size());
+            Measurement measured = runRemoval(cluster, faults.get(i));
+            assertThat(measured.failure)
+                    .as("%s, %s", cluster.description(), faults.get(i))
+                    .isEqualTo("none");
+            assertThat(measured.endedLeaderships)
+                    .as("%s, %s", cluster.description(), faults.get(i))
+                    .isLessThanOrEqualTo(9);
+        }
+    }
+
+    private static Measurement runRemoval(Cluster cluster, LastingFault fault) {
+        return run(cluster, fault, 45, "{ at: 8s, members: [1, 2, 3] }");
+    }
+
+    /** The two faults that cannot meet L2. The guarantees quote the shares that a long sweep prints. */
+    @Test
+    void leaderThatKeepsChangingCostsLittleTime() {
+        Cluster leased = new Cluster("bully", "leased", true, new ElectionSystem()::open);
+        int seconds = choose(60, 600);
+        List<Measurement> all = new ArrayList<>();
+        all.add(run(SALES, new LastingFault(5, List.of("slow-disk: 1, by: 2s", "partition: [[5], [2, 3]]")), seconds));
+        for (int millis = 382; millis <= 386; millis += choose(5, 1)) {
+            all.add(run(leased, new LastingFault(3, List.of("slow-link: 3->any, by: " + millis + "ms")), seconds));
+        }
+        for (Measurement each : all) {
+            System.out.println(
+                    each.endedLeaderships + " leaderships ended; no leader for " + each.percentWithoutLeader() + " %");
+            assertThat(each.failure).isEqualTo("none");
+            assertThat(each.percentWithoutLeader()).isLessThan(20);
+        }
+    }
+
+    /** Returns a cluster with a preferred leader whose nodes behave in these ways as those of release 0.10. */
+    private static Cluster createClusterWith(LegacyBehaviour... defects) {
+        return new Cluster("bully", "tokens", true, scenario -> {
+            SystemRun sound = new ElectionSystem().open(scenario);
+            ElectionProgram program = (ElectionProgram) sound.program();
+            ElectionProgram defective = new ElectionProgram(
+                    node -> program.settings().apply(node).withLegacy(Set.of(defects)),
+                    program.removed(),
+                    program.nomination());
+            return (SystemRun) Proxy.newProxyInstance(
+                    SystemRun.class.getClassLoader(),
+                    new Class<?>[] {SystemRun.class},
+                    (proxy, method, arguments) ->
+                            method.getName().equals("program") ? defective : method.invoke(sound, arguments));
+        });
+    }
+
+    @Test
+    void preferredLeaderThatAsksWithASlowDiskIsNoticed() {
+        LastingFault slow = new LastingFault(3, List.of("slow-disk: 3, by: 600ms"));
+        Cluster defective = createClusterWith(LegacyBehaviour.ASKS_WITH_SLOW_DISK);
+        assertThat(check(createClusterWith(), slow, 60)).isEmpty();
+        assertThat(check(defective, slow, 60)).isNotEmpty();
+        assertThat(run(defective, slow, 60).failure).startsWith("stable-leader");
+    }
+
+    @Test
+    void leaderThatForgetsFailedTransfersIsNoticed() {
+        LastingFault star = new LastingFault(4, List.of("cut: 1--2", "cut: 1--3", "cut: 2--3"));
+        assertThat(runRemoval(createClusterWith(), star).endedLeaderships).isBetween(1, 9);
+        assertThat(runRemoval(createClusterWith(LegacyBehaviour.FORGETS_FAILED_TRANSFERS), star).endedLeaderships)
+                .isGreaterThan(9);
+    }
+
+    @Test
+    void probeThatCountsANodeWithoutVoteIsNoticed() {
+        LastingFault fault = new LastingFault(5, List.of("fail-disk: 1", "partition: [[5], [2, 3]]"));
+        assertThat(check(createClusterWith(), fault, 60)).isEmpty();
+        assertThat(check(createClusterWith(LegacyBehaviour.ANSWERS_PROBES_WITHOUT_VOTE), fault, 60))
+                .isNotEmpty();
+    }
+}

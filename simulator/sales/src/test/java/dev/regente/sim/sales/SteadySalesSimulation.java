@@ -1,0 +1,51 @@
+package dev.regente.sim.sales;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Value;
+import dev.regente.sales.replica.ReplicaRequest;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.election.ElectionChecks;
+import dev.regente.sim.scenario.Scenario;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+
+/** Complete sales nodes whose clients record a sale each second, and ask for no transfer. */
+final class SteadySalesSimulation extends SalesClusterSimulation {
+    private long requests;
+
+    SteadySalesSimulation(Scenario scenario) {
+        super(scenario, Set.of());
+    }
+
+    @Override
+    Application createApplication() {
+        return new PositionOnlyApplication();
+    }
+
+    @Override
+    List<Routed> routeApplicationNotice(Notice notice) {
+        return PositionOnlyApplication.routeNotice(notice, REPLICA, world);
+    }
+
+    @Override
+    public List<Checker> checkers() {
+        return List.of(new ReplicaChecker(() -> hasFixedMembers, backups, startsAsServer), new ElectionChecks(false));
+    }
+
+    @Override
+    public void workload(Simulation simulation) {
+        attachTo(simulation);
+        simulation.at(0, this::sell);
+    }
+
+    private void sell(Simulation simulation) {
+        for (NodeId node : findServingNodes(simulation)) {
+            byte[] sale = ("sale " + ++requests).getBytes(StandardCharsets.UTF_8);
+            simulation.ask(node, REPLICA, new ReplicaRequest.Propose(requests, Value.of(sale)));
+        }
+        simulation.at(simulation.now() + 1_000_000_000L, this::sell);
+    }
+}
