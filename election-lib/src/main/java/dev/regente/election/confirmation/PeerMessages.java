@@ -75,38 +75,43 @@ final class PeerMessages {
             node.explain("ignored-while-starting", "from", from);
             return;
         }
-        Body body = message.body();
         if (historyCheck.isOfEarlierCluster(message)
                 && !voter.termRecord().disk().replacing()) {
             // Its disk must not become the known one, or this node would refuse the disk that is restored in its place.
-            if (body instanceof Greeting greeting) {
+            if (message.body() instanceof Greeting greeting) {
                 admission.handleGreeting(from, greeting);
             }
-            return;
-        }
-        if (body instanceof NewMembers news) {
-            if (historyCheck.mayAdopt(from, message)) {
-                boolean isNewer = roles.members.shouldAdopt(news.members());
-                roles.changeMembers(news.members());
-                if (isNewer) {
-                    historyCheck.onMembersAdopted();
-                    admission.askAgainAfterChange();
-                }
-                admission.onMembersChanged();
+        } else if (message.body() instanceof NewMembers news) {
+            handleNewMembers(from, message, news);
+        } else {
+            int newer = message.configuration().compareTo(roles.members.configurationId());
+            exchangeMembersIfDifferent(from, newer, message.body());
+            if (isFromOtherMember(from) && checkProcess(from, message)) {
+                handleFromNewestProcess(from, message, newer);
             }
-            return;
         }
-        int newer = message.configuration().compareTo(roles.members.configurationId());
-        exchangeMembersIfDifferent(from, newer, body);
-        if (!node.roster().contains(from) || from.equals(node.self())) {
+    }
+
+    private boolean isFromOtherMember(NodeId from) {
+        boolean isOtherMember = node.roster().contains(from) && !from.equals(node.self());
+        if (!isOtherMember) {
             node.explain("ignored-unknown-node", "from", from);
-            return;
         }
+        return isOtherMember;
+    }
+
+    /**
+     * Checks that no other process has superseded the sender, and handles the messages that count even if one has.
+     *
+     * @return whether the message must be handled further
+     */
+    private boolean checkProcess(NodeId from, ElectionMessage message) {
+        Body body = message.body();
         boolean isNewestProcess = processes.checkAndAccept(from, message);
         if (body instanceof ReplaceRefused refused
                 && processes.hasSession(from)
                 && admission.tryHandleDiskUsedByOtherProcess(from, refused)) {
-            return;
+            return false;
         }
         if (body instanceof ReplaceRequest) {
             // Answer this request even if the sender is superseded, which means that another process has used a copy of
@@ -114,27 +119,24 @@ final class PeerMessages {
             // the answer. A sender of release 0.5.0 or earlier raises its boot number only once it may vote again, and
             // its other messages are ignored until then.
             disks.handleReplaceRequest(from, message.boot(), message.identity());
-            return;
+            return false;
         }
-        if (!isNewestProcess) {
-            if (body instanceof Greeting) {
-                disks.sendRestoredDiskNotice(from, message.boot());
-            }
-            return;
+        if (!isNewestProcess && body instanceof Greeting) {
+            disks.sendRestoredDiskNotice(from, message.boot());
         }
+        return isNewestProcess;
+    }
+
+    /** Checks the sender's disk and boot number, and passes an accepted message on. */
+    private void handleFromNewestProcess(NodeId from, ElectionMessage message, int newer) {
+        Body body = message.body();
         if (body instanceof ReplaceAccepted accepted) {
             admission.updatePeerDiskIdentity(from, message.identity(), accepted);
         }
         boolean isNewBoot = message.boot() > peers.newestBootNumber(from);
         boolean isOtherDisk = !Long.valueOf(message.identity()).equals(peers.findIdentity(from));
         if (!peers.acceptSender(from, message)) {
-            if (body instanceof Greeting && peers.isOfEarlierBoot(from, message)) {
-                disks.sendRestoredDiskNotice(from, message.boot());
-            } else if (body instanceof Greeting greeting && greeting.asks()) {
-                // The sender has a different data directory under a known id. The answer tells it why its messages are
-                // ignored.
-                admission.answerGreeting(from);
-            }
+            answerIgnoredSender(from, message);
             return;
         }
         if (isOtherDisk && !node.settings().has(LegacyBehaviour.KEEPS_OUTDATED_VOTES)) {
@@ -143,36 +145,54 @@ final class PeerMessages {
         // A message proves the connection, even if it arrives before the event LinkUp.
         node.connectedPeers().add(from);
         if (body instanceof Greeting greeting) {
-            // A greeting that reports a lower term than that of the sender's vote for this node shows that the sender
-            // has forgotten the vote. Check only the first greeting after a restart, because a later greeting may be
-            // overtaken by a newer vote.
-            if (isNewBoot && greeting.promisedTerm() < roles.findTermOfVoteFrom(from)) {
-                disks.handleForgottenVote(from, message.boot(), roles.findTermOfVoteFrom(from));
+            if (isNewBoot) {
+                checkForForgottenVote(from, message.boot(), greeting);
             }
-            // Like an answer to a restored disk, a peer's consent to this disk counts only once both have the same
-            // list.
-            boolean isEarlyConsent = newer > 0
-                    && greeting.knownIdentity() == node.identity()
-                    && node.enforces(Rule.ABOVE_TERMS_OF_OTHER_LISTS);
-            roles.observeTerm(greeting.promisedTerm());
-            if (!isEarlyConsent) {
-                admission.handleGreeting(from, greeting);
-            }
+            learnFromGreeting(from, greeting, newer);
             handleGreeting(from, greeting, isNewBoot);
         } else if (!(body instanceof VoterAnswer answer) || answer.toBoot() == node.boot()) {
-            if (body instanceof HeartbeatAck ack) {
-                roles.members.recordAck(from, ack.term(), message.configuration());
-            }
-            if (newer > 0 && body instanceof ReplaceAccepted && node.enforces(Rule.ABOVE_TERMS_OF_OTHER_LISTS)) {
-                // The sender may know of voters that this node has not asked. It is asked again after the adoption.
-                node.explain("ignored-message", "type", body.type(), "from", from);
-            } else if (newer >= 0 || !refuseIfOlderConfiguration(from, message.boot(), body)) {
-                dispatchByType(from, message);
+            dispatchUnlessMembersDiffer(from, message, newer);
+        }
+    }
+
+    /** Tells a sender that greets with an earlier boot number, or with another disk, why it is ignored. */
+    private void answerIgnoredSender(NodeId from, ElectionMessage message) {
+        if (message.body() instanceof Greeting greeting) {
+            if (peers.isOfEarlierBoot(from, message)) {
+                disks.sendRestoredDiskNotice(from, message.boot());
+            } else if (greeting.asks()) {
+                admission.answerGreeting(from);
             }
         }
     }
 
     // ------------------------------------------------------------------ members
+
+    private void handleNewMembers(NodeId from, ElectionMessage message, NewMembers news) {
+        if (historyCheck.mayAdopt(from, message)) {
+            boolean isNewer = roles.members.shouldAdopt(news.members());
+            roles.changeMembers(news.members());
+            if (isNewer) {
+                historyCheck.onMembersAdopted();
+                admission.askAgainAfterChange();
+            }
+            admission.onMembersChanged();
+        }
+    }
+
+    /** Passes a message on, unless it counts only between nodes that have the same configuration. */
+    private void dispatchUnlessMembersDiffer(NodeId from, ElectionMessage message, int newer) {
+        Body body = message.body();
+        if (body instanceof HeartbeatAck ack) {
+            roles.members.recordAck(from, ack.term(), message.configuration());
+        }
+        if (newer > 0 && body instanceof ReplaceAccepted && node.enforces(Rule.ABOVE_TERMS_OF_OTHER_LISTS)) {
+            // The sender may know of voters that this node has not asked. It is asked again after the adoption.
+            node.explain("ignored-message", "type", body.type(), "from", from);
+        } else if (newer >= 0 || !refuseIfOlderConfiguration(from, message.boot(), body)) {
+            dispatchByType(from, message);
+        }
+    }
 
     /**
      * Sends this node's configuration to a peer that has an older one (rule R14). If the peer's configuration is newer,
@@ -295,6 +315,29 @@ final class PeerMessages {
         admission.sendGreeting(peer);
         if (roles.leader.isSendingHeartbeats()) {
             roles.leader.sendHeartbeat(peer);
+        }
+    }
+
+    /**
+     * A greeting that reports a lower term than that of the sender's vote for this node shows that the sender has
+     * forgotten the vote. Only the first greeting after a restart shows it, because a newer vote may overtake a later one.
+     */
+    private void checkForForgottenVote(NodeId from, int boot, Greeting first) {
+        long term = roles.findTermOfVoteFrom(from);
+        if (first.promisedTerm() < term) {
+            disks.handleForgottenVote(from, boot, term);
+        }
+    }
+
+    /** Takes the sender's term from a greeting, and what it says about this node's disk. */
+    private void learnFromGreeting(NodeId from, Greeting greeting, int newer) {
+        // Like an answer to a restored disk, a peer's consent to this disk counts only once both have the same list.
+        boolean isEarlyConsent = newer > 0
+                && greeting.knownIdentity() == node.identity()
+                && node.enforces(Rule.ABOVE_TERMS_OF_OTHER_LISTS);
+        roles.observeTerm(greeting.promisedTerm());
+        if (!isEarlyConsent) {
+            admission.handleGreeting(from, greeting);
         }
     }
 
