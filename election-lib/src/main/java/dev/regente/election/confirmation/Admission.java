@@ -9,37 +9,39 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.ReplaceAccepted;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
-import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
-import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Decides whether this node may vote with its current {@linkplain dev.regente.election.confirmation disk}. This is rule
- * R13 in {@code docs/internals/protocol/confirmation.md}.
+ * R13 in {@code docs/internals/protocol/confirmation.md}, which has the table of transitions between the {@linkplain
+ * DiskState states}.
  *
- * <p>A node with an empty disk cannot know whether it has voted before, with an earlier disk. It therefore follows the
- * leader, but neither votes nor acknowledges heartbeats, until it is <i>admitted</i>. That happens in any of these
- * cases:
- *
- * <ul>
- * <li>A majority of the nodes is new, so that they form a new cluster.
- * <li>All other voters confirm that they never knew another disk for this node.
- * <li>An operator has requested a <i>replacement</i> of the earlier disk, and every other voter has sent its record of
- * votes. Voters that have lost their own disks are excepted.
- * </ul>
- *
- * <p>Votes may be missing in two more cases: the disk was restored from an older copy (the code calls this a
- * <i>returned</i> disk), or a clone (another process on a copy of the disk) has taken part in elections. In both cases
- * the node goes through a replacement without an operator, because the disk is known to belong to this node.
+ * <p>A node with an empty disk cannot know whether it has voted before, with an earlier disk. Votes may also be missing
+ * if the disk was restored from an older copy, or if a clone (another process on a copy of the disk) has taken part in
+ * elections. Such a node follows the leader, but neither votes nor acknowledges heartbeats until it is <i>admitted</i>:
+ * by the greetings of the other voters, or by a {@link Replacement}.
  */
 final class Admission {
     static final String RETRY = "ADMISSION";
+
+    /** The state of this node's disk. It is derived, and not stored; see {@link #state}. */
+    private enum DiskState {
+        /** The disk has never voted, and no voter has named another disk of this node. It waits for greetings. */
+        NEW,
+        /** The disk has never voted, and a voter knows another disk of this node. It waits for an operator. */
+        UNKNOWN,
+        /** The disk takes the place of a lost one, and waits for the answers to its {@link Replacement}. */
+        REPLACING,
+        /** The disk belongs to this node, but may lack votes. It needs a {@link Replacement}, but no operator. */
+        RESTORED,
+        /** The disk has all votes of this node. */
+        ADMITTED
+    }
 
     /** Is notified when this node or a peer gains or loses its right to vote. */
     interface Listener {
@@ -61,10 +63,10 @@ final class Admission {
 
     private final LocalNode node;
     private final Voter voter;
-    private final Outbox outbox;
     private final Peers peers;
     private final Follower follower;
     private final Listener listener;
+    private final Replacement replacement;
 
     /** The voters that know this disk, and no other one under this node's id. */
     private final TreeSet<NodeId> knowThisDisk = new TreeSet<>();
@@ -79,31 +81,33 @@ final class Admission {
     /** The voters that know another disk under this node's id. */
     private final TreeSet<NodeId> knowAnotherDisk = new TreeSet<>();
 
-    private boolean replacing;
-    private boolean forced;
-    /** The promised terms of the voters that have accepted this disk as the replacement of the lost one. */
-    private final TreeMap<NodeId, Long> accepted = new TreeMap<>();
-    /** The voters that have lost their disks too, and have asked this node to accept their new disks. */
-    private final TreeSet<NodeId> alsoLost = new TreeSet<>();
-
-    private long longestLeaseNanos;
-
     /** Why this disk cannot be written for now; empty if it can. */
     private String diskProblem = "";
     /** See {@link ElectionAsk.Participate}. */
     private String whyHeld = "";
 
     private boolean mayFound = true;
-    /** See {@link ElectionAsk.ProtectWrites}. */
-    private boolean protectsWrites;
 
     Admission(LocalNode node, Voter voter, Outbox outbox, Peers peers, Follower follower, Listener listener) {
         this.node = node;
         this.voter = voter;
-        this.outbox = outbox;
         this.peers = peers;
         this.follower = follower;
         this.listener = listener;
+        this.replacement = new Replacement(node, voter, outbox);
+    }
+
+    // ------------------------------------------------------------------ the state of the disk
+
+    private DiskState state() {
+        if (isAdmitted()) {
+            return DiskState.ADMITTED;
+        } else if (isRestoredFromCopy()) {
+            return DiskState.RESTORED;
+        } else if (replacement.isRunning()) {
+            return DiskState.REPLACING;
+        }
+        return knowAnotherDisk.isEmpty() ? DiskState.NEW : DiskState.UNKNOWN;
     }
 
     /** Returns whether this node may vote and acknowledge. */
@@ -118,6 +122,11 @@ final class Admission {
 
     private boolean isNonVoting() {
         return node.hasVote() && !isAdmitted();
+    }
+
+    /** Returns whether this is a voter whose disk has never voted, so that the greetings of its peers concern it. */
+    private boolean isVoterWithEmptyDisk() {
+        return isNonVoting() && state() != DiskState.RESTORED;
     }
 
     /** Returns the text of {@link #findObstacle}, or null if this node may vote. */
@@ -139,42 +148,38 @@ final class Admission {
         if (!whyHeld.isEmpty() && !(whyHeld.equals(ElectionAsk.Participate.LOOKING) && isNonVoting())) {
             return NonVoting.of(Cause.HELD, whyHeld);
         }
-        if (replacing && needsMemberList()) {
+        if (replacement.isRunning() && needsMemberList()) {
             return NonVoting.of(node.hasVote() ? Cause.REPLACES_AS_ONLY_VOTER : Cause.REPLACES_AS_OBSERVER, "");
         }
-        if (!isNonVoting()) {
+        if (!node.hasVote()) {
             return null;
         }
-        if (replacing && mayLackWritesOfThirdVoter() && knowsEveryTerm()) {
-            Cause cause = isRestoredFromCopy() ? Cause.RESTORED_AMONG_TWO : Cause.REPLACES_AMONG_TWO;
-            return NonVoting.of(cause, listPossibleThirdVoters(), 0);
-        }
-        if (isRestoredFromCopy()) {
-            return NonVoting.of(Cause.RESTORED, listOtherVotersExcept(accepted.keySet()), 0);
-        }
-        if (replacing) {
-            List<NodeId> silent = List.copyOf(new TreeSet<>(listOtherVotersExcept(accepted.keySet())));
-            List<NodeId> silentAndNew = silent.stream()
-                    .filter(each -> alsoNew.contains(each) && !alsoLost.contains(each))
-                    .toList();
-            return alsoLost.containsAll(silent)
-                    ? NonVoting.of(Cause.REPLACES_WITH_OTHERS_LOST, silent, 0)
-                    : new NonVoting(Cause.REPLACES, silent, silentAndNew, 0, "");
-        }
-        boolean isNewCluster = !voter.termRecord().conflicts().earlierDisks().isEmpty();
-        Cause unknown = isNewCluster ? Cause.EARLIER_CLUSTER : Cause.UNKNOWN;
-        return knowAnotherDisk.isEmpty()
-                ? NonVoting.of(Cause.NEW, listOtherVotersExcept(knowThisDisk), 0)
-                : NonVoting.of(unknown, knowAnotherDisk, node.self().number());
+        return switch (state()) {
+            case NEW -> NonVoting.of(Cause.NEW, listVotersThatDoNotKnowThisDisk(), 0);
+            case UNKNOWN -> {
+                boolean isNewCluster =
+                        !voter.termRecord().conflicts().earlierDisks().isEmpty();
+                Cause cause = isNewCluster ? Cause.EARLIER_CLUSTER : Cause.UNKNOWN;
+                yield NonVoting.of(cause, knowAnotherDisk, node.self().number());
+            }
+            case REPLACING, RESTORED -> replacement.findObstacle(alsoNew);
+            case ADMITTED -> null;
+        };
     }
 
     /** Returns the voters whose answers would admit this disk; empty if it is admitted, or needs an operator. */
     List<NodeId> findAwaitedVoters() {
-        if (!isNonVoting() || (!replacing && !knowAnotherDisk.isEmpty())) {
+        if (!node.hasVote()) {
             return List.of();
         }
-        return listOtherVotersExcept(replacing ? accepted.keySet() : knowThisDisk);
+        return switch (state()) {
+            case NEW -> listVotersThatDoNotKnowThisDisk();
+            case REPLACING, RESTORED -> replacement.listAwaitedVoters();
+            case UNKNOWN, ADMITTED -> List.of();
+        };
     }
+
+    // ------------------------------------------------------------------ restrictions
 
     /** Suspends voting because of {@code problem}. An empty string resumes voting. */
     void setDiskProblem(String problem) {
@@ -182,7 +187,7 @@ final class Admission {
     }
 
     void protectWrites() {
-        protectsWrites = true;
+        replacement.protectWrites();
     }
 
     boolean isHeld() {
@@ -208,8 +213,7 @@ final class Admission {
         knowThisDisk.clear();
         alsoNew.clear();
         knowAnotherDisk.clear();
-        accepted.clear();
-        alsoLost.clear();
+        replacement.forgetAnswers();
     }
 
     /**
@@ -223,14 +227,23 @@ final class Admission {
         return voter.termRecord().configuration() == null && !follower.isFollowing();
     }
 
-    private List<NodeId> listOtherVotersExcept(Collection<NodeId> nodes) {
-        return node.otherVoters().stream().filter(each -> !nodes.contains(each)).toList();
+    private List<NodeId> listVotersThatDoNotKnowThisDisk() {
+        return node.otherVoters().stream()
+                .filter(each -> !knowThisDisk.contains(each))
+                .toList();
     }
 
+    // ------------------------------------------------------------------ asking for admission
+
+    /** Asks for admission after the start of the process. An interrupted replacement continues. */
     void start() {
-        replacing = !isAdmitted() && (replacing || voter.termRecord().disk().replacing());
-        if (replacing && node.hasVote()) {
-            requestReplacement();
+        if (isAdmitted()) {
+            replacement.end();
+        } else if (voter.termRecord().disk().replacing()) {
+            replacement.begin();
+        }
+        if (replacement.isRunning() && node.hasVote()) {
+            replacement.askAwaitedVoters();
         }
         if (isRestoredFromCopy()) {
             node.explain(Explanation.NON_VOTING, "reason", findNonVotingReason());
@@ -242,11 +255,14 @@ final class Admission {
 
     /** Continues a replacement with the member list that this node has just learned. */
     void onMembersChanged() {
-        // If the field differs from the stored flag, the replacement has not really begun. That happens when a node
-        // with a replaced or restored disk started as an observer, and has now learned that it is a voter.
-        if (isNonVoting() && replacing != voter.termRecord().disk().replacing()) {
-            startReplacement(forced);
+        if (isNonVoting() && !isReplacementAsStored()) {
+            startReplacement(replacement.isForced());
         }
+    }
+
+    /** Returns false if a replacement has not really begun, because this node has started as an observer. */
+    private boolean isReplacementAsStored() {
+        return replacement.isRunning() == voter.termRecord().disk().replacing();
     }
 
     /**
@@ -254,9 +270,7 @@ final class Admission {
      * voters. And if this node had no vote until now, it has stopped repeating its requests.
      */
     void askAgainAfterChange() {
-        boolean hasBegun = replacing && voter.termRecord().disk().replacing();
-        boolean isNew = !replacing && !voter.termRecord().disk().replacing();
-        if (isNonVoting() && (hasBegun || isNew) && node.enforces(Rule.ASK_AGAIN_AFTER_CHANGE)) {
+        if (isNonVoting() && isReplacementAsStored() && node.enforces(Rule.ASK_AGAIN_AFTER_CHANGE)) {
             resendRequests();
             // A new disk may have waited only for a voter that was removed. A list that names this node alone proves
             // nothing, because it may come from an observer that has missed the cluster's growth.
@@ -274,16 +288,16 @@ final class Admission {
 
     /** Repeats the requests to voters that have not answered, because a message may have been lost. */
     void resendRequests() {
-        if (!isAdmitted()) {
-            if (replacing) {
-                requestReplacement();
+        switch (state()) {
+            case NEW, UNKNOWN -> listVotersThatDoNotKnowThisDisk().forEach(this::sendGreeting);
+            case REPLACING, RESTORED -> {
+                replacement.askAwaitedVoters();
                 // Check again, because the voter that has not answered may have been removed from the cluster.
                 completeReplacementIfAccepted();
-            } else {
-                listOtherVotersExcept(knowThisDisk).forEach(this::sendGreeting);
             }
-            scheduleRetry();
+            case ADMITTED -> {}
         }
+        scheduleRetry();
     }
 
     // ------------------------------------------------------------------ greetings
@@ -309,8 +323,8 @@ final class Admission {
     private void sendGreeting(NodeId peer, boolean wantsAnswer) {
         boolean follows = follower.isFollowing();
         long known = voter.termRecord().disk().peers().findIdentity(peer);
-        boolean isNew = (mayFound && isNonVoting() && !isRestoredFromCopy())
-                || (known != 0 && known == founders.getOrDefault(peer, 0L));
+        boolean isNew =
+                (mayFound && isVoterWithEmptyDisk()) || (known != 0 && known == founders.getOrDefault(peer, 0L));
         node.send(
                 peer,
                 new Greeting(
@@ -324,10 +338,7 @@ final class Admission {
 
     /** Evaluates what the greeting of a peer says about this disk. */
     void handleGreeting(NodeId from, Greeting greeting) {
-        if (!isNonVoting()
-                || isRestoredFromCopy()
-                || !node.otherVoters().contains(from)
-                || greeting.knownIdentity() == 0) {
+        if (!isVoterWithEmptyDisk() || !node.otherVoters().contains(from) || greeting.knownIdentity() == 0) {
             return;
         }
         if (greeting.knownIdentity() == node.identity()) {
@@ -346,31 +357,36 @@ final class Admission {
         }
     }
 
+    /** Admits an empty disk that founds a cluster with other new ones, or that has merely started late. */
     private void admitIfPeersKnowThisDisk() {
-        if (isHeld()) {
+        if (isHeld() || !isVoterWithEmptyDisk()) {
             return;
         }
+        boolean replacing = state() == DiskState.REPLACING;
         boolean canFormCluster = mayFound && alsoNew.size() + 1 >= node.quorum() && !(replacing && needsMemberList());
         boolean knownToAll = !replacing && knowThisDisk.containsAll(node.otherVoters());
-        if (isNonVoting() && !isRestoredFromCopy() && knowAnotherDisk.isEmpty() && (canFormCluster || knownToAll)) {
+        if (knowAnotherDisk.isEmpty() && (canFormCluster || knownToAll)) {
             if (canFormCluster) {
                 alsoNew.forEach(each -> founders.put(each, peers.findIdentity(each)));
             }
-            if (voter.isCopy()) {
-                // This empty disk is a copy that was made before the first vote. The original disk may have voted since
-                // then.
-                requestRecordsOfOwnVotes();
-                completeReplacementIfAccepted();
-            } else if (knownToAll && mayMissTermsOfOtherLists(knowThisDisk)) {
-                // The only other voter may never have met a lost disk that has voted with a third one.
-                long highestPromise = skipTerms(0);
-                voter.admitWithVotesAboveTerm(highestPromise, node.settings().barrierNanos());
-                announceAdmission(highestPromise);
-            } else {
-                replacing = false;
-                voter.admit();
-                announceAdmission(0);
-            }
+            admitEmptyDisk(knownToAll);
+        }
+    }
+
+    private void admitEmptyDisk(boolean knownToAll) {
+        if (voter.isCopy()) {
+            // This empty disk is a copy that was made before the first vote. The original may have voted since then.
+            requestRecordsOfOwnVotes();
+            completeReplacementIfAccepted();
+        } else if (knownToAll && replacement.mayMissTermsOfOtherLists(knowThisDisk)) {
+            // The only other voter may never have met a lost disk that has voted with a third one.
+            long highestPromise = replacement.skipTerms(0);
+            voter.admitWithVotesAboveTerm(highestPromise, node.settings().barrierNanos());
+            announceAdmission(highestPromise);
+        } else {
+            replacement.end();
+            voter.admit();
+            announceAdmission(0);
         }
     }
 
@@ -380,14 +396,13 @@ final class Admission {
         listener.onAdmitted(promisedTerm);
     }
 
-    // ------------------------------------------------------------------ replacing, the new disk's side
+    // ------------------------------------------------------------------ a lost disk
 
     /** Starts to replace the earlier disk of this node, which is lost for good according to an operator. */
     void startReplacement(boolean force) {
         if (!node.hasVote() && !isAdmitted() && !node.isStarted()) {
             // The settings list this node as an observer, but the lost disk may have become a voter since.
-            replacing = true;
-            forced = force;
+            replacement.begin(force);
             return;
         }
         if (!isNonVoting()) {
@@ -398,17 +413,15 @@ final class Admission {
                     new ElectionNotice.ReplaceEnded(false, "this disk has a record of its own: nothing to replace"));
             return;
         }
-        replacing = true;
-        forced = force;
+        replacement.begin(force);
         voter.markReplacing();
-        requestReplacement();
-        scheduleRetry();
-        completeReplacementIfAccepted();
+        askForReplacement();
     }
 
-    private void requestReplacement() {
-        // The outbox sends these requests only once the durable record says that this disk replaces a lost one.
-        listOtherVotersExcept(accepted.keySet()).forEach(each -> outbox.send(each, new ReplaceRequest()));
+    private void askForReplacement() {
+        replacement.askAwaitedVoters();
+        scheduleRetry();
+        completeReplacementIfAccepted();
     }
 
     /**
@@ -418,8 +431,7 @@ final class Admission {
      */
     void updatePeerDiskIdentity(NodeId from, long identity, ReplaceAccepted answer) {
         Long known = peers.findIdentity(from);
-        boolean isForThisDisk = answer.toIdentity() == node.identity() && answer.toBoot() == node.boot();
-        if (!replacing || !isForThisDisk || known == null || known == identity) {
+        if (!replacement.isAnsweredBy(answer) || known == null || known == identity) {
             return;
         }
         Configuration members = voter.termRecord().configuration();
@@ -431,12 +443,10 @@ final class Admission {
     }
 
     void handleReplaceAccepted(NodeId from, ReplaceAccepted answer) {
-        boolean isForThisDisk = answer.toIdentity() == node.identity() && answer.toBoot() == node.boot();
-        if (replacing && isForThisDisk && node.otherVoters().contains(from)) {
-            accepted.put(from, answer.promisedTerm());
-            longestLeaseNanos = Math.max(longestLeaseNanos, answer.leaseNanos());
+        if (replacement.isAnsweredBy(answer) && node.otherVoters().contains(from)) {
+            replacement.recordAnswer(from, answer);
             completeReplacementIfAccepted();
-            if (isNonVoting() && mayLackWritesOfThirdVoter()) {
+            if (isNonVoting() && replacement.mayLackWritesOfThirdVoter()) {
                 node.explain(Explanation.NON_VOTING, "reason", findNonVotingReason());
             }
         }
@@ -450,12 +460,41 @@ final class Admission {
         boolean isForOtherDisk = knowAnotherDisk.contains(from) && node.enforces(Rule.NOTICE_ONLY_FOR_KNOWN_DISK);
         if (answer.reason().equals(ReplaceRefused.RETURNED)
                 && node.hasVote()
-                && (isAdmitted() || !(replacing || isForOtherDisk))) {
+                && (isAdmitted() || !(replacement.isRunning() || isForOtherDisk))) {
             handleRestoredDisk(from);
-        } else if (replacing) {
+        } else if (replacement.isRunning()) {
             node.explain("replace-refused", "by", from, "reason", answer.reason());
         }
     }
+
+    private void completeReplacementIfAccepted() {
+        if (isNonVoting() && !needsMemberList() && !isHeld() && replacement.hasEnoughAnswers()) {
+            replacement.end();
+            long highestPromise = replacement.computeHighestForgottenTerm();
+            knowAnotherDisk.clear();
+            voter.admitWithVotesAboveTerm(highestPromise, replacement.longestBarrierNanos());
+            announceAdmission(highestPromise);
+        }
+    }
+
+    void replacePeerDisk(NodeId peer, long identity) {
+        peers.replaceDisk(peer, identity);
+        listener.onDiskReplaced(peer);
+    }
+
+    /**
+     * Handles a replacement request from a peer that has lost its disk too. This node's own disk is new, so it has not
+     * relied on any vote of the peer's old disk, and can accept the new one at once.
+     */
+    void handleLostDisk(NodeId from, boolean isNewDisk, long identity) {
+        if (isNewDisk) {
+            replacePeerDisk(from, identity);
+        }
+        replacement.recordLostDisk(from);
+        completeReplacementIfAccepted();
+    }
+
+    // ------------------------------------------------------------------ a copy of the disk
 
     /**
      * Stops voting, because a peer has shown that this disk is an outdated copy. Voting resumes once the other voters
@@ -504,17 +543,9 @@ final class Admission {
         listener.onVoteLost();
         voter.markSuperseded(usedBoot);
         node.explain(ElectionKernel.RETURNED_FROM_COPY, "toldBy", toldBy, "promised", voter.promisedTerm());
-        // Discard the answers received so far, because the other process may have voted after they were given.
-        accepted.clear();
-        alsoLost.clear();
-        // Peers take each restart of a copy that has asked them before for a later copy. That must not cancel the force
-        // with which an operator ends the wait among two voters.
-        forced &= !isRestoredFromCopy() || protectsWrites;
-        replacing |= isRestoredFromCopy();
-        if (replacing && node.hasVote()) {
-            requestReplacement();
-            scheduleRetry();
-            completeReplacementIfAccepted();
+        replacement.onSuperseded();
+        if (replacement.isRunning() && node.hasVote()) {
+            askForReplacement();
         } else {
             node.connectedPeers().forEach(this::sendGreeting);
         }
@@ -523,111 +554,9 @@ final class Admission {
     /** Asks all other voters for the votes that a newer version of this disk may have given. */
     private void requestRecordsOfOwnVotes() {
         voter.markRestoredFromCopy();
-        replacing = true;
-        requestReplacement();
+        replacement.begin();
+        replacement.askAwaitedVoters();
         scheduleRetry();
-    }
-
-    private void completeReplacementIfAccepted() {
-        if (!isNonVoting() || needsMemberList() || isHeld()) {
-            return;
-        }
-        boolean knowsEnough = knowsEveryTerm() && !mayLackWritesOfThirdVoter();
-        if (replacing && (knowsEnough || (forced && accepted.size() + 1 >= node.quorum()))) {
-            replacing = false;
-            long highestPromise = computeHighestForgottenTerm();
-            knowAnotherDisk.clear();
-            voter.admitWithVotesAboveTerm(
-                    highestPromise, Math.max(longestLeaseNanos, node.settings().barrierNanos()));
-            announceAdmission(highestPromise);
-        }
-    }
-
-    /**
-     * Returns the highest term that a node may have won with a vote of the lost or outdated disk. If the answers do not
-     * show that term, skips so many terms that it is left behind.
-     */
-    private long computeHighestForgottenTerm() {
-        long answered = accepted.values().stream().reduce(0L, Math::max);
-        if (mayMissTermsOfOtherLists(accepted.keySet())) {
-            return skipTerms(answered);
-        }
-        return isRestoredFromCopy() && accepted.isEmpty() ? voter.promisedTerm() + TermRecord.Disk.LEAP : answered;
-    }
-
-    /**
-     * Returns whether the voters before or after the present ones may have won a term that none of these nodes knows.
-     * Only a majority of the present voters is sure to share a node with their majorities, and one of two is no majority.
-     */
-    private boolean mayMissTermsOfOtherLists(Collection<NodeId> answered) {
-        return voter.termRecord().configuration() != null
-                && node.enforces(Rule.ABOVE_TERMS_OF_OTHER_LISTS)
-                && node.otherVoters().stream().filter(answered::contains).count() < node.quorum();
-    }
-
-    private long skipTerms(long answeredTerm) {
-        long stored = Math.max(
-                voter.promisedTerm(), voter.termRecord().configuration().term());
-        return Math.max(answeredTerm, stored) + TermRecord.Disk.LEAP;
-    }
-
-    /**
-     * Returns whether the records of votes received so far cover every term in which a node has led or may still win.
-     * That is the case if all other voters have sent their records.
-     *
-     * <p>It is also the case if the missing voters have all lost their disks, and the voters that have answered include
-     * a member of every possible majority, because each such term has the votes of a majority. Nodes that run without a
-     * data directory skip the majority condition, because they are allowed to reuse the token of an earlier leader.
-     */
-    private boolean knowsEveryTerm() {
-        int voters = node.otherVoters().size() + 1;
-        if (accepted.keySet().containsAll(node.otherVoters())) {
-            return true;
-        }
-        return alsoLost.containsAll(listOtherVotersExcept(accepted.keySet()))
-                && (node.settings().keepsNothing() || accepted.size() + node.quorum() > voters);
-    }
-
-    /**
-     * Returns whether the earlier disk may have acknowledged writes of which the other voter knows nothing. One of two
-     * voters is no majority, so it may have missed that a third voter was added, or that a removal was never completed.
-     * Skipping terms keeps tokens unique in that case, but brings no write back.
-     */
-    private boolean mayLackWritesOfThirdVoter() {
-        return protectsWrites
-                && voter.termRecord().configuration() != null
-                && node.otherVoters().size() == 1;
-    }
-
-    /** Returns the observers and the node that was removed last: those that may know a list with a third voter. */
-    private List<NodeId> listPossibleThirdVoters() {
-        List<NodeId> removed = voter.termRecord().configuration().history().removed();
-        return Stream.concat(
-                        node.roster().ids().stream()
-                                .filter(each -> !node.roster().votes(each)),
-                        removed.stream().skip(Math.max(0, removed.size() - 1)))
-                .toList();
-    }
-
-    void replacePeerDisk(NodeId peer, long identity) {
-        peers.replaceDisk(peer, identity);
-        listener.onDiskReplaced(peer);
-    }
-
-    /**
-     * Handles a replacement request from a peer that has lost its disk too. This node's own disk is new, so it has not
-     * relied on any vote of the peer's old disk, and can accept the new one at once.
-     */
-    void handleLostDisk(NodeId from, boolean isNewDisk, long identity) {
-        if (isNewDisk) {
-            replacePeerDisk(from, identity);
-        }
-        accepted.remove(from);
-        if (alsoLost.add(from) && replacing) {
-            // The other node must know this disk before either of them can be admitted.
-            outbox.send(from, new ReplaceRequest());
-        }
-        completeReplacementIfAccepted();
     }
 
     // ------------------------------------------------------------------ state
@@ -638,18 +567,10 @@ final class Admission {
         state.nodes("newToo", alsoNew);
         state.byNode("formedWith", "with", "identity", founders);
         state.nodes("strangerTo", knowAnotherDisk);
-        replacing = state.flag("replacing", replacing);
-        forced = state.flag("forced", forced);
-        longestLeaseNanos = state.number("longestLeaseNanos", longestLeaseNanos);
-        state.byNode("accepted", "accepted", "term", accepted);
-        if (state.optional("lostToo", !alsoLost.isEmpty())) {
-            state.nodes("lostToo", alsoLost);
-        } else {
-            alsoLost.clear();
-        }
+        replacement.saveOrRestoreFields(state);
         whyHeld = state.optional("held", isHeld()) ? state.text("held", whyHeld) : "";
         mayFound = !state.optional("mayFound", !mayFound) || state.flag("mayFound", mayFound);
-        protectsWrites = state.optional("protectsWrites", protectsWrites) && state.flag("protectsWrites", true);
+        replacement.saveOrRestoreProtectsWrites(state);
         diskProblem =
                 state.optional("diskProblem", !diskProblem.isEmpty()) ? state.text("diskProblem", diskProblem) : "";
     }

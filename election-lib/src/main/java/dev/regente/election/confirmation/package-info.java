@@ -39,7 +39,8 @@
  * <li>{@link dev.regente.election.confirmation.PreferredLeaderTakeover} asks for the leadership on behalf of a
  * higher-ranked node, and {@link dev.regente.election.confirmation.FlapDamping} delays an unstable one (R10).
  * <li>{@link dev.regente.election.confirmation.CandidateCheck} decides whether this node may be a candidate.
- * <li>{@link dev.regente.election.confirmation.Admission}, {@link dev.regente.election.confirmation.Peers}, {@link
+ * <li>{@link dev.regente.election.confirmation.Admission}, {@link dev.regente.election.confirmation.Replacement},
+ * {@link dev.regente.election.confirmation.Peers}, {@link
  * dev.regente.election.confirmation.PeerProcesses} and {@link dev.regente.election.confirmation.PeerDiskChangeHandler} deal with
  * new, replaced and copied disks (R13).
  * <li>{@link dev.regente.election.confirmation.Reconfiguration} changes the members (R14).
