@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -45,36 +46,40 @@ final class BackupCommand extends DataFileCommand {
         if (Files.exists(target)) {
             return reportUsageError(target + " already exists; choose another file");
         }
+        // Only a complete backup gets the final name, which a rotation or a restore would take for one.
+        Path unfinished = target.resolveSibling(".unfinished-backup-" + UUID.randomUUID());
+        unfinished.toFile().deleteOnExit();
         try {
             BackupMembership members = BackupMembership.readForBackup(data);
             Position end = includesLog
-                    ? UnappliedEntries.createCopyWithLog(data, target)
-                    : DatabaseCopier.createCopy(file, target);
+                    ? UnappliedEntries.createCopyWithLog(data, unfinished)
+                    : DatabaseCopier.createCopy(file, unfinished);
             warnOfEntriesOnlyInLog(file, end);
             if (end.index() == 0) {
-                return discardEmptyCopy();
+                // A rotation would replace the good backups with such files.
+                return reportFailure(
+                        "the database in " + data + " has no log entry: the node is new, has lost its data,"
+                                + " or has yet to copy it. Back up a node that is ready. No backup was written");
             }
-            DatabaseCopier.writeMembers(target, members.format());
-            // SQLite does not sync the deletion of its journal, which would undo the copy if it came back.
-            AtomicFiles.makeDurable(target.toAbsolutePath().getParent());
+            DatabaseCopier.writeMembers(unfinished, members.format());
+            publish(unfinished);
             return printResult("Wrote a backup up to log entry " + end.index() + " to " + target);
         } catch (DatabaseException | IllegalArgumentException e) {
-            return reportFailure(e.getMessage());
+            return reportFailure(e.getMessage().replace(unfinished.toString(), target.toString()));
         } catch (IOException e) {
             return reportFailure(
                     "cannot read the cluster membership in " + data + ": " + DatabaseException.describeReason(e));
+        } finally {
+            unfinished.toFile().delete();
         }
     }
 
-    /** An empty backup must not look like a success, or a rotation would replace the good backups with such files. */
-    private int discardEmptyCopy() {
-        String problem = "the database in " + data + " has no log entry: the node is new, has lost its data, or has yet"
-                + " to copy it. Back up a node that is ready. ";
+    private void publish(Path unfinished) {
         try {
-            Files.delete(target);
-            return reportFailure(problem + "No backup was written");
+            Files.move(unfinished, target);
+            AtomicFiles.makeDurable(target.toAbsolutePath().getParent());
         } catch (IOException e) {
-            return reportFailure(problem + "Delete " + target + ", which is empty");
+            throw new DatabaseException("cannot write " + target + ": " + DatabaseException.describeReason(e));
         }
     }
 }

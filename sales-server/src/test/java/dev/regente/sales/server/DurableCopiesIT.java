@@ -14,6 +14,10 @@ import dev.regente.sales.domain.User;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.util.ArrayList;
 import java.util.List;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
@@ -76,6 +80,28 @@ class DurableCopiesIT {
                         .execute("backup", "--data", data.toString(), "--to", backup.toString()))
                 .isZero());
         assertThat(synced).contains(dir);
+    }
+
+    /** So an interrupted backup leaves nothing under that name. */
+    @Test
+    void backupIsNotWrittenUnderItsFinalName() throws Exception {
+        Path data = Files.createDirectory(dir.resolve("n1"));
+        Files.move(backup, data.resolve("sales.db"));
+        List<String> events = new ArrayList<>();
+        try (WatchService watcher = dir.getFileSystem().newWatchService()) {
+            dir.register(watcher, StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_MODIFY);
+            assertThat(new CommandLine(new ServerCommand())
+                            .execute("backup", "--data", data.toString(), "--to", backup.toString()))
+                    .isZero();
+            Files.createFile(dir.resolve("end"));
+            while (!events.contains("ENTRY_CREATE end")) {
+                WatchKey key = watcher.take();
+                key.pollEvents().forEach(event -> events.add(event.kind() + " " + event.context()));
+                key.reset();
+            }
+        }
+        assertThat(events).doesNotContain("ENTRY_MODIFY backup.db");
+        assertThat(dir.toFile().list()).containsExactlyInAnyOrder("n1", "backup.db", "end");
     }
 
     @Test
