@@ -122,20 +122,23 @@ final class LeaderOnlyProgram {
                     return OptionalInt.of(main.exitValue());
                 }
             }
-            log.accept(describeWhyItStops() + ": stopping " + name);
+            log.accept(describeWhyItStops(lead, leaseLeft) + ": stopping " + name);
             stopProgram(program, leaseLeft);
             return OptionalInt.empty();
         }
     }
 
-    private String describeWhyItStops() {
+    private String describeWhyItStops(Lead lead, RemainingLease leaseLeft) throws InterruptedException {
         ClockJump jump = clockJump.get();
         if (closed) {
             return "this node is shutting down";
         } else if (jump != null) {
             return "the wall clock jumped ahead by " + jump.size().toMillis() + " ms, which ends the leadership";
+        } else if (transferWanted) {
+            return "leadership is being transferred";
         }
-        return transferWanted ? "leadership is being transferred" : "the lease is about to expire";
+        boolean isRenewed = lead.remaining().isZero() && leaseLeft.get().compareTo(grace.plus(MARGIN)) > 0;
+        return isRenewed ? "this node has got a new token" : "the lease is about to expire";
     }
 
     /** Implements {@link dev.regente.election.ClockJumpHandler}. The answer comes with {@link #releaseLease}. */

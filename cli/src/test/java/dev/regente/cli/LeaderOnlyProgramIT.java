@@ -131,7 +131,7 @@ class LeaderOnlyProgramIT {
             assertThat(status.get()).isEmpty();
         }
         assertThat(directory.resolve("end")).hasContent("clean");
-        assertThat(log).hasSize(2);
+        assertThat(log).hasSize(2).endsWith("this node has got a new token: stopping sh");
     }
 
     @Test
