@@ -318,7 +318,8 @@ public final class ElectionBuilder {
      * starts. The node therefore never forms a cluster alone, and the replacement works even if the node's list of
      * peers is outdated. The call has no effect if the node can already vote with its current directory.
      *
-     * <p>The node votes again once all other voters have told it which votes it may have given.
+     * <p>The node votes again once all other voters have told it which votes it may have given. If a majority of the
+     * voters is new, they found a cluster instead; with {@link #foundsOnlyWithAll}, only if all are new.
      */
     public ElectionBuilder replacesLostDisk() {
         callbacks.firstRequests.add(new ElectionAsk.Replace(false));

@@ -69,7 +69,7 @@ public record Decision(
 
     /** Returns whether a majority of new nodes may give this node its vote. */
     public boolean mayFound() {
-        return plan.hold() == Plan.Hold.NONE && plan.basis() != Plan.Basis.SEEN;
+        return plan.hold() == Plan.Hold.NONE && plan.basis() == Plan.Basis.OWN;
     }
 
     /** Returns whether this node asks the leader to add it. A leader of release 0.6 would not refuse a removed node. */

@@ -353,7 +353,25 @@ public final class FoundingKernel implements Kernel<NodeReport> {
                 plan = plan.held(Hold.NEEDS_OWN_VOTERS, plan.voters().ids());
             }
         }
+        if (plan.basis() == Basis.OWN && isReplacementWithoutFounders(plan.voters())) {
+            plan = new Plan(plan.voters(), plan.lineage(), Basis.REPLACEMENT, plan.hold(), plan.concerned());
+        }
         return hasWriteFailed ? plan.held(Hold.CANNOT_WRITE) : plan;
+    }
+
+    /** Such a node is not held like other new nodes, because it must be able to complete its replacement (rule F1). */
+    private boolean isReplacementWithoutFounders(Voters voters) {
+        // The members of a cluster with named elections found each election that they open later.
+        boolean mayOpenElections =
+                own.stored.isFormerMember() && settings.changes() == FoundingSettings.Changes.AT_FULL_STOP;
+        if (settings.disk() != FoundingSettings.Disk.REPLACEMENT || !settings.foundsOnlyWithAll() || mayOpenElections) {
+            return false;
+        }
+        Set<NodeId> missing = voters.ids();
+        missing.remove(settings.self());
+        peers.findAnswers(peer -> peer.stage() == Stage.NEW && settings.hasVoters(peer.voters()))
+                .forEach(peer -> missing.remove(peer.node()));
+        return !missing.isEmpty();
     }
 
     private Decision decide() {
@@ -449,6 +467,7 @@ public final class FoundingKernel implements Kernel<NodeReport> {
         Plan plan = decision.plan();
         boolean matters = edit.isUnderWay()
                 || plan.hold() == Hold.AWAITS_FOUNDERS
+                || (plan.basis() == Basis.REPLACEMENT && peer.stage() == Stage.NEW)
                 || peer.ranAs().differsFrom(plan.lineage());
         return matters && peers.findAnswers(peer::equals).isEmpty();
     }

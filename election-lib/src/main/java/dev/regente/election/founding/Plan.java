@@ -19,7 +19,9 @@ public record Plan(Voters voters, Lineage lineage, Basis basis, Hold hold, Set<N
         /** They are the node's own, from its settings or from its data directory. */
         OWN,
         /** They are those of a cluster that a new node has seen. The node must not found a cluster with them. */
-        SEEN
+        SEEN,
+        /** They are those of a replacement disk that founds only with all voters, and not all have answered that they are new. */
+        REPLACEMENT
     }
 
     /** Why a node may neither vote nor lead. */
