@@ -1,16 +1,18 @@
 package dev.regente.cli;
 
 import dev.regente.election.Election;
-import dev.regente.election.ElectionEvent;
+import dev.regente.election.ElectionRequest;
+import dev.regente.election.VotingState;
+import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.LogPhrases;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import picocli.CommandLine.ExitCode;
 
 /**
@@ -19,10 +21,8 @@ import picocli.CommandLine.ExitCode;
  * prints what the node is waiting for.
  *
  * @param election an election that was started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk()}
- * @param hasExistingVotes returns true once the election has reported that the data directory already holds votes; see
- *     {@link #indicatesExistingVotes}
  */
-record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, PrintStream out, PrintStream err) {
+record DiskReplacement(Election election, Findings findings, boolean force, PrintStream out, PrintStream err) {
     private static final long POLL_MILLIS = 100;
     private static final long TIMEOUT_MILLIS = 60_000;
     /**
@@ -30,6 +30,25 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
      * observer or as the only voter. The other members try to connect to a missing node every second.
      */
     private static final long CONNECT_WAIT_MILLIS = 8_000;
+    /** How long a directory that already votes waits for the other voters to connect. */
+    private static final long VOTERS_WAIT_MILLIS = 5_000;
+    /** How long it then waits for their greetings, which show whether they have missed a replacement. */
+    private static final long GREETINGS_WAIT_MILLIS = 1_000;
+
+    /** What the events of the election have said. Thread-safe. */
+    static final class Findings {
+        private volatile boolean hasExistingVotes;
+        /** A sentence with the voters without which the replacement was forced; empty if all have answered. */
+        private volatile String silentVoters = "";
+
+        void add(Explanation explanation) {
+            if (explanation.key().equals(Explanation.NOTHING_TO_REPLACE)) {
+                hasExistingVotes = true;
+            } else if (explanation.key().equals(ElectionKernel.REPLACED_WITHOUT)) {
+                silentVoters = explanation.toSentence();
+            }
+        }
+    }
 
     /**
      * Describes what the node is waiting for before it may vote, and which nodes are not connected. Returns an empty
@@ -58,23 +77,20 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
     }
 
     /**
-     * Returns whether an event says that the data directory already holds votes, so that there is nothing to replace.
-     */
-    static boolean indicatesExistingVotes(ElectionEvent event) {
-        return event.kind() == ElectionEvent.Kind.EXPLAIN
-                && event.explanation().key().equals(Explanation.NOTHING_TO_REPLACE);
-    }
-
-    /**
      * Waits until the replacement has succeeded or failed, prints the result, closes the election, and returns the exit
      * status.
+     *
+     * @param wasAdmitted whether the directory could vote before this command
      */
-    int awaitReplacement() {
+    int awaitReplacement(boolean wasAdmitted) {
         try (election) {
             // Discard the first result of explain(), because it may be computed before the election has handled the
             // request to replace the disk. All later results are computed after that request.
             election.explain();
-            CountDownLatch pause = new CountDownLatch(1);
+            OptionalInt refusal = wasAdmitted ? repeatIfIgnored() : OptionalInt.empty();
+            if (refusal.isPresent()) {
+                return refusal.getAsInt();
+            }
             String lastReason = "";
             for (long waited = 0; waited < TIMEOUT_MILLIS; waited += POLL_MILLIS) {
                 Explanation state = election.explain();
@@ -82,7 +98,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
                     return reportFailure("the disk was not replaced. " + state.toSentence(), ExitCode.SOFTWARE);
                 }
                 String reason = describeWaitReason(state);
-                if (hasExistingVotes.getAsBoolean()
+                if (findings.hasExistingVotes
                         || (reason.isEmpty() && listVoters().contains(selfId()))) {
                     return closeAndReport(reason);
                 }
@@ -102,7 +118,7 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
                     out.println("waiting: " + reason);
                     out.flush();
                 }
-                pause.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                pause(POLL_MILLIS);
             }
             return reportFailure(
                     "the disk was not replaced within " + TIMEOUT_MILLIS / 1_000
@@ -113,6 +129,54 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
             Thread.currentThread().interrupt();
             return ExitCode.SOFTWARE;
         }
+    }
+
+    /**
+     * Asks the voters again if the greeting of one shows that it has missed the replacement.
+     *
+     * @return the exit status if that is refused; empty if the replacement runs, or if no voter ignores this node
+     */
+    private OptionalInt repeatIfIgnored() throws InterruptedException {
+        if (listVoters().size() == 1 || election.votingState().kind() == VotingState.Kind.RESTORED_DISK) {
+            return OptionalInt.empty();
+        }
+        election.control().request(new ElectionRequest.Eligible(false, "it only replaces a disk"));
+        for (long waited = 0; waited < VOTERS_WAIT_MILLIS && !reachesAllVoters(); waited += POLL_MILLIS) {
+            pause(POLL_MILLIS);
+        }
+        pause(GREETINGS_WAIT_MILLIS);
+        if (!isIgnored()) {
+            return OptionalInt.empty();
+        }
+        if (!force && !reachesAllVoters()) {
+            // The node would lose its vote until the missing voters are back.
+            return OptionalInt.of(reportFailure(
+                    "all other voters must be running. Start the missing nodes, or see --force in --help. "
+                            + election.explain().toSentence(),
+                    ExitCode.SOFTWARE));
+        }
+        election.control().request(new ElectionRequest.Replace(force));
+        if (isIgnored()) {
+            return OptionalInt.of(reportFailure(
+                    "too many voters know another data directory of this node, so this one was replaced, or belongs"
+                            + " to a different cluster. To replace the other one, use an empty directory",
+                    ExitCode.USAGE));
+        }
+        out.println("asking the voters again, because one of them has missed the replacement");
+        findings.hasExistingVotes = false;
+        return OptionalInt.empty();
+    }
+
+    private boolean isIgnored() {
+        return election.explain().detail(Explanation.IGNORED_BY).isPresent();
+    }
+
+    private boolean reachesAllVoters() {
+        return election.control().reachableVoters().orElse(0) == listVoters().size();
+    }
+
+    private static void pause(long millis) throws InterruptedException {
+        new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
     }
 
     private NodeId selfId() {
@@ -131,11 +195,16 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
     private int closeAndReport(String reason) {
         // Closing the election makes the replacement durable, and delivers the remaining events.
         election.close();
-        if (hasExistingVotes.getAsBoolean()) {
+        if (findings.hasExistingVotes) {
             return reportFailure(
                     "this data directory already holds votes, so there is nothing to replace; "
                             + (reason.isEmpty() ? "start the node without 'replace'" : reason),
                     ExitCode.USAGE);
+        }
+        if (!findings.silentVoters.isEmpty()) {
+            out.println(findings.silentVoters + " A voter that has missed the replacement ignores this node. When all"
+                    + " voters run, check 'regente node members'; if it says so, stop this node, and run 'regente node"
+                    + " replace' on this directory again");
         }
         out.println("done: this disk has replaced the lost one. Now start the node without 'replace'");
         return ExitCode.OK;

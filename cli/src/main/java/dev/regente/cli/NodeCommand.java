@@ -8,6 +8,7 @@ import dev.regente.election.Preemption;
 import dev.regente.election.Safety;
 import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.members.StoppedNode;
+import dev.regente.election.members.StoredVotes;
 import dev.regente.election.picocli.DurationConverter;
 import dev.regente.election.picocli.PreemptionConverter;
 import dev.regente.election.storage.StorageException;
@@ -18,10 +19,10 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -67,7 +68,8 @@ public final class NodeCommand implements Callable<Integer> {
             paramLabel = "replace",
             description = "Use 'replace' if this node's disk is permanently lost, with an empty directory as"
                     + " --data. All other voters must be running. The command exits when the replacement is"
-                    + " done; then start the node without 'replace'.")
+                    + " done; then start the node without 'replace'. Run it again on the same directory if the node reports"
+                    + " that a voter ignores it.")
     String action;
 
     @Option(
@@ -128,7 +130,8 @@ public final class NodeCommand implements Callable<Integer> {
         CompletableFuture<String> end = new CompletableFuture<>();
 
         EventPrinter printer = new EventPrinter(node.id, events == EventFormat.JSON, System.out);
-        AtomicBoolean hasExistingVotes = new AtomicBoolean();
+        DiskReplacement.Findings findings = new DiskReplacement.Findings();
+        Optional<StoredVotes> before = action == null || node.data == null ? Optional.empty() : readVotes();
         AtomicReference<Election> built = new AtomicReference<>();
         Election election;
         try {
@@ -140,12 +143,15 @@ public final class NodeCommand implements Callable<Integer> {
                     printer.printState(built.get().explain());
                 } else if (event.kind() == ElectionEvent.Kind.HALTED) {
                     end.complete(event.reason());
-                } else if (DiskReplacement.indicatesExistingVotes(event)) {
-                    hasExistingVotes.set(true);
+                } else if (event.kind() == ElectionEvent.Kind.EXPLAIN) {
+                    findings.add(event.explanation());
                 }
             });
             if (action != null) {
                 builder.protectsWritesOf(ReplicaWiring.NAME);
+                if (safety != Safety.CLASSIC) {
+                    builder.foundsOnlyWithAll();
+                }
                 if (force) {
                     builder.replacesLostDiskRiskingRepeatedTokens();
                 } else {
@@ -166,9 +172,11 @@ public final class NodeCommand implements Callable<Integer> {
                 System.err.println("warning: with --force, two leaders may get the same fencing token, and acknowledged"
                         + " sales can be lost if no voter that answers has them");
             }
-            int status =
-                    new DiskReplacement(election, hasExistingVotes::get, System.out, System.err).awaitReplacement();
-            if (status == ExitCode.OK) {
+            int status = new DiskReplacement(election, findings, force, System.out, System.err)
+                    .awaitReplacement(before.filter(StoredVotes::isAdmitted).isPresent());
+            // A refused command may have acknowledged a leader too.
+            if (status == ExitCode.OK
+                    || before.filter(StoredVotes::isUnusedReplacement).isPresent()) {
                 markUnusedReplacement();
             }
             changeDataFilesOwner(node.data, "regente node replace");
@@ -188,6 +196,15 @@ public final class NodeCommand implements Callable<Integer> {
             return reportFailure(end.get(), ExitCode.SOFTWARE);
         } catch (InterruptedException | ExecutionException e) {
             return ExitCode.OK;
+        }
+    }
+
+    private Optional<StoredVotes> readVotes() {
+        try (StoppedNode stopped = new StoppedNode(node.data)) {
+            return Optional.of(stopped.votes());
+        } catch (StorageException e) {
+            // The directory is new, or the start reports the problem.
+            return Optional.empty();
         }
     }
 

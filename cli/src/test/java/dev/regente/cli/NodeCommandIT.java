@@ -67,10 +67,10 @@ class NodeCommandIT {
         }
     }
 
-    private String replaceDisk(int id, int status) throws IOException, InterruptedException {
-        Process replacing = new ProcessBuilder(command(id, "replace"))
-                .redirectErrorStream(true)
-                .start();
+    private String replaceDisk(int id, int status, String... options) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(command(id, "replace"));
+        words.addAll(List.of(options));
+        Process replacing = new ProcessBuilder(words).redirectErrorStream(true).start();
         String output = new String(replacing.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(replacing.waitFor()).as(output).isEqualTo(status);
         return output;
@@ -102,6 +102,29 @@ class NodeCommandIT {
             int third = rest.get(0) == second ? rest.get(1) : rest.get(0);
             awaitAgreement(List.of(first, third)); // the node with the new disk votes
             assertThat(replaceDisk(second, 2)).contains("this data directory already holds votes");
+        }
+    }
+
+    @Test
+    void forcedReplacementNamesTheAbsentVoterAndCanBeRepeatedForIt() throws Exception {
+        peers = FreePorts.peers(3);
+        try (ProcessCluster nodes = new ProcessCluster(directory, 3, this::command).listener(this::recordLeader)) {
+            nodes.startAll();
+            Votes.awaitThree(directory, "n");
+            nodes.kill(1);
+            nodes.kill(2);
+            Files.move(directory.resolve("n2"), directory.resolve("lost"));
+            assertThat(replaceDisk(2, 0, "--force")).contains("without an answer from node 1.");
+            leaders.clear();
+            nodes.start(1);
+            awaitAgreement(List.of(1, 3));
+
+            assertThat(replaceDisk(2, 0)).contains("done:").doesNotContain("without an answer");
+
+            nodes.kill(3);
+            leaders.clear();
+            nodes.start(2);
+            awaitAgreement(List.of(1, 2));
         }
     }
 

@@ -115,7 +115,8 @@ public sealed interface ElectionRequest {
 
     /**
      * Declares that the old data directory of this node is lost for good, and that its new one replaces it. Without
-     * this request, a known node with a new data directory does not vote.
+     * this request, a known node with a new data directory does not vote. A node that can vote ignores the request, unless
+     * a minority of the voters has {@linkplain VotingState.Kind#IGNORED_DISK missed its replacement}; it then asks all again.
      *
      * @param force whether to vote again after hearing from only a majority of the voters. The node may then contradict
      *     an earlier vote that only the missing voters know of

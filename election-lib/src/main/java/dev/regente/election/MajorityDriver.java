@@ -70,6 +70,11 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     /** Written on the event loop after each event of the kernel. */
     private volatile VotingReport voting;
 
+    /** What the log has last said about the voters that ignore this one. */
+    private String ignored = "";
+    /** Whether the kernel knew before its present event that the data directory is a copy. */
+    private boolean wasCopy;
+
     private ElectionAsk.Participate participation;
     /** The promised term when this election was first asked for its progress after its start; negative before that. */
     private long firstTerm = -1;
@@ -81,7 +86,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
     MajorityDriver(Dependencies parts, ElectionKernel kernel) {
         super(parts, kernel, kernel::explainState, kernel);
         this.kernel = kernel;
-        this.voting = new VotingReport(kernel.findObstacle(), kernel.hasVote(), 0);
+        this.voting = new VotingReport(kernel.findObstacle(), kernel.hasVote(), 0, "");
         this.planned = config.members();
         this.participation = new ElectionAsk.Participate(config.roster().members(), "", true);
     }
@@ -204,11 +209,7 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
                     peer,
                     explanation.detail("reason").orElse(""));
         } else if (explanation.key().equals(ElectionKernel.RETURNED_FROM_COPY)) {
-            LOG.warn(
-                    "{} was told by {} that another process has used its id and a copy of its data, or that its disk was rolled back."
-                            + " It cannot vote until it has heard from all other voters. If a clone of this node is running, stop one of the two",
-                    config.self(),
-                    explanation.detail("toldBy").orElse(""));
+            warnOfCopy(explanation);
             attachments.forEach(Attachment::notifyRestoredFromCopy);
             if (!attachments.isEmpty()) {
                 // Drop the queued messages of the attached kernels. Otherwise the election's next message, which
@@ -216,8 +217,25 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
                 // messages sent after the restore.
                 loop().reconnect("this node reconnects, because its data may be an old copy");
             }
+        } else if (explanation.key().equals(ElectionKernel.REPLACED_WITHOUT)) {
+            LOG.warn("Node {}: {}", config.self().number(), explanation.toSentence());
         }
-        super.onExplanation(addNonVotingWords(explanation, nanos), nanos);
+        boolean isHearsay = explanation.key().equals("backs-off") && kernel.followsByHearsay();
+        super.onExplanation(
+                addNonVotingWords(
+                        isHearsay ? explanation.with(Explanation.HEARSAY, kernel.leader()) : explanation, nanos),
+                nanos);
+    }
+
+    /** Peers take each restart of a waiting copy for another copy, so only the first report suggests a clone. */
+    private void warnOfCopy(Explanation explanation) {
+        if (!wasCopy) {
+            LOG.warn(
+                    "{} was told by {} that another process has used its id and a copy of its data, or that its disk was rolled back."
+                            + " It cannot vote until it has heard from all other voters. If a clone of this node is running, stop one of the two",
+                    config.self(),
+                    explanation.detail("toldBy").orElse(""));
+        }
     }
 
     @Override
@@ -225,8 +243,17 @@ class MajorityDriver extends ElectionDriver implements MemberService.Host {
         if (founding.isPresent()) {
             founding.get().onTerm(kernel.termRecord().promisedTerm());
         }
-        long waitNanos = kernel.remainingWaitAfterRestartNanos(nanos);
-        VotingReport now = new VotingReport(findObstacle(), kernel.hasVote(), waitNanos == 0 ? 0 : nanos + waitNanos);
+        wasCopy = kernel.termRecord().disk().returned();
+        String ignoredNow = VotingReport.describeIgnoringVoters(
+                kernel.findIgnoringVoters(), config.data().isPresent(), hasNamedElections());
+        if (!ignoredNow.isEmpty() && !ignoredNow.equals(ignored)) {
+            LOG.warn(
+                    "Node {}: the cluster tolerates one failure fewer, because {}.",
+                    config.self().number(),
+                    ignoredNow);
+        }
+        ignored = ignoredNow;
+        VotingReport now = VotingReport.read(kernel, findObstacle(), ignored, nanos);
         if (!now.equals(voting)) {
             voting = now;
         }

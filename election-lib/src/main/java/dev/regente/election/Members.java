@@ -88,7 +88,7 @@ public final class Members {
 
     /** Returns the leader's list of members or, if there is no leader, the list of the first member that answers. */
     public List<Member> list() throws RefusedException, InterruptedException {
-        return ((MemberAnswer.Listing) throwIfRefused(client.listMembers()))
+        return ((MemberAnswer.Listing) throwIfRefused(client.inspectMembers()))
                 .members().stream()
                         .map(each -> new Member(
                                 each.id().number(), Role.valueOf(each.role().name()), each.address(), each.state()))

@@ -1,9 +1,12 @@
 package dev.regente.election;
 
 import dev.regente.election.VotingState.Kind;
+import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.confirmation.NonVoting;
+import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.members.MemberClient;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,12 +14,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param obstacle why the node may not vote, or null
  * @param waitsUntilNanos until when an earlier lease keeps the node from supporting its leader; 0 if none does
+ * @param ignored why some voters ignore the node; empty if none does, or if the node leads
  */
-record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUntilNanos) {
+record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUntilNanos, String ignored) {
     static final VotingState STOPPED = new VotingState(Kind.STOPPED, "it does not run");
     static final VotingState NOT_RESPONDING = new VotingState(
             Kind.NOT_RESPONDING, "its election thread has stood still for seconds. It is blocked or out of memory");
     static final VotingState NOT_A_VOTER = new VotingState(Kind.NOT_A_VOTER, "");
+
+    /** Reads the report from a kernel. {@code ignored} is the result of {@link #describeIgnoringVoters}. */
+    static VotingReport read(ElectionKernel kernel, @Nullable NonVoting obstacle, String ignored, long nowNanos) {
+        long waitNanos = kernel.remainingWaitAfterRestartNanos(nowNanos);
+        return new VotingReport(
+                obstacle,
+                kernel.hasVote(),
+                waitNanos == 0 ? 0 : nowNanos + waitNanos,
+                kernel.token() > 0 ? "" : ignored);
+    }
 
     /**
      * Returns the state at this time.
@@ -29,6 +43,8 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
         } else if (waitsUntilNanos != 0 && waitsUntilNanos - nowNanos > 0) {
             return new VotingState(
                     Kind.EARLIER_LEASE, "it waits for an earlier lease to end, as is normal after a restart");
+        } else if (!ignored.isEmpty()) {
+            return new VotingState(Kind.IGNORED_DISK, ignored);
         }
         return isVoter ? new VotingState(Kind.VOTING, "") : NOT_A_VOTER;
     }
@@ -106,6 +122,23 @@ record VotingReport(@Nullable NonVoting obstacle, boolean isVoter, long waitsUnt
                         "it stores no votes, so it waits for one lease after each start (" + obstacle.number()
                                 + " ms left)");
         };
+    }
+
+    /** Says which voters ignore this one, and what to do; empty if none does. */
+    static String describeIgnoringVoters(List<NodeId> voters, boolean hasData, boolean hasNamedElections) {
+        if (voters.isEmpty()) {
+            return "";
+        }
+        String problem = "it is ignored by " + LogPhrases.formatNodes(voters) + ", where ";
+        if (!hasData) {
+            return problem + "an earlier process of this node is known. Restart this node";
+        }
+        return problem + "another data directory of this node is known. If this directory has replaced that one, stop"
+                + " this node"
+                + (hasNamedElections
+                        ? ", move the directory away, and run the application with replacesLostDisk()"
+                        : " and run 'regente node replace' on this directory again")
+                + ", while all other voters run. Otherwise the nodes may belong to different clusters: do not replace it";
     }
 
     private static String describeNewDisk(NonVoting obstacle, String replace) {

@@ -35,7 +35,9 @@ public record VotingState(Kind kind, String description) {
         /** A write hangs or has failed, or the data directory is gone. */
         DISK_FAILED,
         /** It has restarted, and waits until a lease that it may have granted before has ended. */
-        EARLIER_LEASE
+        EARLIER_LEASE,
+        /** It votes, but some voters ignore it, because they know a different data directory. A leader is not in this state. */
+        IGNORED_DISK
     }
 
     /** Returns whether the node should vote, but cannot. Such a node is not ready. */

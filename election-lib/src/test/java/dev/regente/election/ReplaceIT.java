@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.observe.Counters;
 import dev.regente.election.observe.ElectionHttp;
+import dev.regente.election.observe.Health;
+import dev.regente.election.runtime.CapturedLog;
 import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.support.HttpAnswer;
 import java.io.IOException;
@@ -179,6 +181,77 @@ class ReplaceIT {
         stop(third.isLeader() ? 3 : 2);
         awaitLeader(List.of(again, running.containsKey(3) ? third : secondAgain));
         assertThat(again.leadership().term()).isGreaterThan(before);
+    }
+
+    @Test
+    void voterThatMissedAForcedReplacementIsReportedUntilItIsAskedAgain() throws Exception {
+        Election third = start(3);
+        awaitVoters(List.of(start(1), start(2), third));
+        stop(1);
+        stop(2);
+        wipe(2);
+        try (Election forced =
+                nodeBuilder(2).replacesLostDiskRiskingRepeatedTokens().build().start()) {
+            awaitVoters(List.of(forced, third));
+        }
+        // The setting has no effect on a directory that votes.
+        Election second = nodeBuilder(2).replacesLostDisk().build().start();
+        running.put(2, second);
+        second.control().request(new ElectionRequest.Eligible(false, "a leader would be ready"));
+        await(third::isLeader, third::explain);
+
+        Election first;
+        try (CapturedLog log = new CapturedLog(ElectionDriver.class, "LOG")) {
+            first = start(1);
+            await(() -> log.has("run 'regente node replace' on this directory again"), () -> log.lines);
+        }
+        await(() -> Health.whyNotReady(second).orElse("").contains("it is ignored by node 1"), second::explain);
+        await(() -> third.members().list().toString().contains("but is ignored by node 1"), third::explain);
+
+        second.control().request(new ElectionRequest.Replace(false));
+        await(() -> Health.whyNotReady(second).isEmpty(), second::explain);
+        stop(3);
+        await(first::isLeader, first::explain);
+    }
+
+    @Test
+    void replacementsThatFoundOnlyWithAllWaitForTheSurvivor() throws Exception {
+        awaitVoters(List.of(start(1), start(2), start(3)));
+        for (int id = 1; id <= 3; id++) {
+            stop(id);
+        }
+        wipe(2);
+        wipe(3);
+        Election second = startReplacement(2, true);
+        Election third = startReplacement(3, true);
+        for (Election each : List.of(second, third)) {
+            await(() -> each.control().reachableVoters().orElse(0) == 2, each::explain);
+        }
+
+        start(1);
+
+        // After a founding, these nodes would have nothing to say about each other's disks.
+        await(() -> mute(second).contains("which are lost too"), second::explain);
+    }
+
+    @Test
+    void replacementsFoundAClusterWithAMajorityOrWithAllIfTheyMust() throws Exception {
+        awaitVoters(List.of(startReplacement(1, false), startReplacement(2, false)));
+        for (int id = 1; id <= 2; id++) {
+            stop(id);
+            wipe(id);
+        }
+
+        awaitVoters(List.of(startReplacement(1, true), startReplacement(2, true), startReplacement(3, true)));
+    }
+
+    private Election startReplacement(int id, boolean foundsOnlyWithAll) throws ElectionStartException {
+        ElectionBuilder builder = nodeBuilder(id).replacesLostDisk();
+        Election node = (foundsOnlyWithAll ? builder.foundsOnlyWithAll() : builder)
+                .build()
+                .start();
+        running.put(id, node);
+        return node;
     }
 
     private static String get(ElectionHttp http, String path) throws Exception {

@@ -62,7 +62,7 @@ class VotingReportTest {
 
     @Test
     void waitForAnEarlierLeaseEndsWithoutAnEvent() {
-        VotingReport report = new VotingReport(null, true, 500);
+        VotingReport report = new VotingReport(null, true, 500, "");
         assertThat(report.toState(499, false).kind()).isEqualTo(VotingState.Kind.EARLIER_LEASE);
         assertThat(report.toState(500, false).kind()).isEqualTo(VotingState.Kind.VOTING);
     }

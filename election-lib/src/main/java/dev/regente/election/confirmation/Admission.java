@@ -4,12 +4,12 @@ import dev.regente.election.confirmation.NonVoting.Cause;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.ReplaceAccepted;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.List;
@@ -68,6 +68,8 @@ final class Admission {
     private final Listener listener;
     private final Replacement replacement;
 
+    final IgnoringVoters ignoring;
+
     /** The voters that know this disk, and no other one under this node's id. */
     private final TreeSet<NodeId> knowThisDisk = new TreeSet<>();
     /** The voters among {@link #knowThisDisk} that were new themselves. */
@@ -95,6 +97,7 @@ final class Admission {
         this.follower = follower;
         this.listener = listener;
         this.replacement = new Replacement(node, voter, outbox);
+        this.ignoring = new IgnoringVoters(node, this::requestGreeting);
     }
 
     // ------------------------------------------------------------------ the state of the disk
@@ -177,6 +180,11 @@ final class Admission {
             case REPLACING, RESTORED -> replacement.listAwaitedVoters();
             case UNKNOWN, ADMITTED -> List.of();
         };
+    }
+
+    /** Returns the voters that ignore this disk although it is admitted. */
+    List<NodeId> listIgnoringVoters() {
+        return isAdmitted() ? ignoring.list() : List.of();
     }
 
     // ------------------------------------------------------------------ restrictions
@@ -336,6 +344,24 @@ final class Admission {
                         wantsAnswer));
     }
 
+    /**
+     * Records whether a peer ignores this admitted disk.
+     *
+     * @param isCredible false if the sender may have a disk that is no voter's any more
+     */
+    void noteWhetherIgnored(NodeId from, Greeting greeting, boolean isCredible) {
+        boolean namesOtherDisk = greeting.knownIdentity() != 0 && greeting.knownIdentity() != node.identity();
+        boolean isReported = state() == DiskState.ADMITTED
+                && node.hasVote()
+                && node.otherVoters().contains(from)
+                && !node.settings().has(LegacyBehaviour.OVERLOOKS_MISSED_REPLACEMENT);
+        if (namesOtherDisk && isCredible && isReported) {
+            ignoring.add(from);
+        } else {
+            ignoring.remove(from);
+        }
+    }
+
     /** Evaluates what the greeting of a peer says about this disk. */
     void handleGreeting(NodeId from, Greeting greeting) {
         if (!isVoterWithEmptyDisk() || !node.otherVoters().contains(from) || greeting.knownIdentity() == 0) {
@@ -405,6 +431,10 @@ final class Admission {
             replacement.begin(force);
             return;
         }
+        if (node.isStarted() && !listIgnoringVoters().isEmpty() && ignoring.leavesMajority()) {
+            repeatReplacement(force);
+            return;
+        }
         if (!isNonVoting()) {
             if (!node.isStarted()) {
                 node.explain(Explanation.NOTHING_TO_REPLACE);
@@ -416,6 +446,17 @@ final class Admission {
         replacement.begin(force);
         voter.markReplacing();
         askForReplacement();
+    }
+
+    /**
+     * Asks all voters again, because some have missed the replacement. This disk cannot prove that it is the newer one, so
+     * it gives up its vote meanwhile, like a copy. A disk that most voters ignore is the replaced one, and is not repaired.
+     */
+    private void repeatReplacement(boolean force) {
+        listener.onVoteLost();
+        replacement.forgetAnswers();
+        replacement.begin(force);
+        requestRecordsOfOwnVotes();
     }
 
     private void askForReplacement() {
@@ -434,10 +475,7 @@ final class Admission {
         if (!replacement.isAnsweredBy(answer) || known == null || known == identity) {
             return;
         }
-        Configuration members = voter.termRecord().configuration();
-        boolean isAsAdded = members != null
-                && members.member(from).filter(each -> each.identity() == known).isPresent();
-        if (isRestoredFromCopy() || isAsAdded) {
+        if (isRestoredFromCopy() || peers.isKnownAsAdded(from)) {
             replacePeerDisk(from, identity);
         }
     }
@@ -472,8 +510,19 @@ final class Admission {
             replacement.end();
             long highestPromise = replacement.computeHighestForgottenTerm();
             knowAnotherDisk.clear();
+            ignoring.clear();
             voter.admitWithVotesAboveTerm(highestPromise, replacement.longestBarrierNanos());
             announceAdmission(highestPromise);
+            reportSilentVoters();
+        }
+    }
+
+    /** Names the voters without which a replacement was forced, and asks the connected ones which disk they know. */
+    private void reportSilentVoters() {
+        List<NodeId> silent = replacement.listSilentVoters();
+        if (!silent.isEmpty() && !node.settings().has(LegacyBehaviour.OVERLOOKS_MISSED_REPLACEMENT)) {
+            node.explain(ElectionKernel.REPLACED_WITHOUT, "voters", silent);
+            silent.stream().filter(node.connectedPeers()::contains).forEach(this::requestGreeting);
         }
     }
 
@@ -571,6 +620,7 @@ final class Admission {
         whyHeld = state.optional("held", isHeld()) ? state.text("held", whyHeld) : "";
         mayFound = !state.optional("mayFound", !mayFound) || state.flag("mayFound", mayFound);
         replacement.saveOrRestoreProtectsWrites(state);
+        ignoring.saveOrRestoreFields(state);
         diskProblem =
                 state.optional("diskProblem", !diskProblem.isEmpty()) ? state.text("diskProblem", diskProblem) : "";
     }

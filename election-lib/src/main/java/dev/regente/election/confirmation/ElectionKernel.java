@@ -45,6 +45,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
      */
     public static final String RETURNED_FROM_COPY = "returned-from-copy";
 
+    /** The key of the {@link Explanation} that names the {@code voters} without whose answers a forced replacement ended. */
+    public static final String REPLACED_WITHOUT = "replaced-without";
+
     private static final String STEP_DOWN_END = "STAND-AGAIN";
 
     private final LocalNode node;
@@ -145,6 +148,11 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return follower.knownLeader();
     }
 
+    /** Returns whether this node gets nothing from its {@link #leader}, and knows it only through other nodes. */
+    public boolean followsByHearsay() {
+        return follower.followsByHearsay();
+    }
+
     /**
      * Returns the highest term in which this node has acknowledged a leader's heartbeat, as far as this process knows.
      */
@@ -227,6 +235,11 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return admission.findAwaitedVoters();
     }
 
+    /** Returns the connected voters that ignore this one although it may vote, because they know another disk of it. */
+    public List<NodeId> findIgnoringVoters() {
+        return admission.listIgnoringVoters();
+    }
+
     /** Returns why this node may not be a candidate, or null if it may. */
     public String whyIneligible() {
         return eligibility.whyIneligible();
@@ -296,6 +309,15 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     /** Explains which node leads, or why none does, as this node sees it. */
     public Explanation explainState(long nowNanos) {
+        Explanation state = explainRole(nowNanos);
+        if (follower.followsByHearsay()) {
+            state = state.with(Explanation.HEARSAY, follower.leader());
+        }
+        List<NodeId> ignoring = findIgnoringVoters();
+        return ignoring.isEmpty() ? state : state.with(Explanation.IGNORED_BY, ignoring);
+    }
+
+    private Explanation explainRole(long nowNanos) {
         if (voter.hasWriteFailed()) {
             return Explanation.of(Explanation.HALTED, "storage", "failed");
         }
@@ -322,6 +344,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             Explanation follows = Explanation.of("follows", "leader", follower.leader(), "term", follower.term())
                     .with("heardMillisAgo", heard);
             return why == null ? follows : follows.with("mayNotLead", why);
+        }
+        if (follower.followsByHearsay()) {
+            return Explanation.of("follows", "leader", follower.leader(), "term", follower.term());
         }
         if (leader.isAwaitingAcks()) {
             return Explanation.of(Explanation.NO_LEADER, "won", leader.leadTerm(), "waitingFor", "acknowledgements");
@@ -457,6 +482,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     @Override
     public void linkDown(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().remove(peer);
+        admission.ignoring.remove(peer);
         historyCheck.forgetVerdict(peer);
         if (peer.equals(follower.leader()) && follower.isFollowing()) {
             roles.suspectLeader("connection-closed");
@@ -473,6 +499,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     public void timerFired(String timer, Host<ElectionMessage> host) {
         switch (timer) {
             case Admission.RETRY -> admission.resendRequests();
+            case IgnoringVoters.RECHECK -> admission.ignoring.askAgain();
             case Follower.START_GRACE -> roles.endStartGrace("nobody-answered");
             case Follower.LEADER_SILENT -> roles.onLeaderTimeout();
             case RoleChanges.RETRY -> roles.startNomination();

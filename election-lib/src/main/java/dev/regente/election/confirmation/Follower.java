@@ -3,6 +3,7 @@ package dev.regente.election.confirmation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import java.util.Objects;
 import java.util.Set;
@@ -81,6 +82,11 @@ public final class Follower {
         return isFollowing() && otherLeader.equals(leader) && otherTerm == term;
     }
 
+    /** Returns whether this node knows the leader only from other nodes. */
+    boolean followsByHearsay() {
+        return hearsay;
+    }
+
     public long lastHeardNanos() {
         return lastHeardNanos;
     }
@@ -142,6 +148,14 @@ public final class Follower {
             hearsay = true;
             suspected = true;
             publishChange("hearsay");
+        }
+    }
+
+    /** Forgets a leader that is known only by hearsay. */
+    void forgetReportedLeader() {
+        if (hearsay && !node.settings().has(LegacyBehaviour.KEEPS_HEARSAY)) {
+            hearsay = false;
+            publishChange("no-longer-named");
         }
     }
 

@@ -71,6 +71,12 @@ final class PeerMessages {
         if (!historyCheck.checkAndAccept(from, message)) {
             return;
         }
+        if (message.body() instanceof Greeting greeting) {
+            // This counts during the start too, because a peer that ignores this disk greets only once.
+            boolean isCredible =
+                    peers.mayHaveDisk(from, message.identity()) && !historyCheck.isOfEarlierCluster(message);
+            admission.noteWhetherIgnored(from, greeting, isCredible);
+        }
         if (!node.isStarted()) {
             node.explain("ignored-while-starting", "from", from);
             return;

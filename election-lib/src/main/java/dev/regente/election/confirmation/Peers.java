@@ -2,6 +2,7 @@ package dev.regente.election.confirmation;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
+import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
@@ -57,6 +58,21 @@ final class Peers {
     Long findIdentity(NodeId peer) {
         KnownDisks known = voter.termRecord().disk().peers();
         return known.has(peer) ? known.findIdentity(peer) : null;
+    }
+
+    /** Returns whether the known disk of {@code peer} is the one that it joined with, and may have replaced since. */
+    boolean isKnownAsAdded(NodeId peer) {
+        Configuration members = voter.termRecord().configuration();
+        Long known = findIdentity(peer);
+        return members != null
+                && known != null
+                && members.member(peer).filter(each -> each.identity() == known).isPresent();
+    }
+
+    /** Returns false if {@code peer} is known to have another disk than {@code identity}. */
+    boolean mayHaveDisk(NodeId peer, long identity) {
+        Long known = findIdentity(peer);
+        return known == null || known == identity || isKnownAsAdded(peer);
     }
 
     /**

@@ -81,6 +81,13 @@ final class Replacement {
                 .toList();
     }
 
+    /** Returns the voters that have neither accepted this disk nor lost their own. */
+    List<NodeId> listSilentVoters() {
+        return listAwaitedVoters().stream()
+                .filter(each -> !alsoLost.contains(each))
+                .toList();
+    }
+
     /** The outbox sends these requests only once the durable record says that this disk replaces a lost one. */
     void askAwaitedVoters() {
         listAwaitedVoters().forEach(each -> outbox.send(each, new ReplaceRequest()));

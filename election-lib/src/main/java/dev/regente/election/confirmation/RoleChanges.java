@@ -208,6 +208,8 @@ final class RoleChanges implements Nominator.Confirmation {
             node.explain("cannot-stand", "reason", why);
             if (node.hasVote()) {
                 follower.startLeaderTimeout();
+            } else {
+                follower.forgetReportedLeader();
             }
         }
     }
@@ -638,6 +640,14 @@ final class RoleChanges implements Nominator.Confirmation {
     @Override
     public void followReportedLeader(NodeId other, long term) {
         follower.followReportedLeader(other, term);
+        if (!other.equals(follower.knownLeader())) {
+            follower.forgetReportedLeader();
+        }
+    }
+
+    @Override
+    public void forgetReportedLeader() {
+        follower.forgetReportedLeader();
     }
 
     // ------------------------------------------------------------------ state

@@ -40,6 +40,7 @@
  * higher-ranked node, and {@link dev.regente.election.confirmation.FlapDamping} delays an unstable one (R10).
  * <li>{@link dev.regente.election.confirmation.CandidateCheck} decides whether this node may be a candidate.
  * <li>{@link dev.regente.election.confirmation.Admission}, {@link dev.regente.election.confirmation.Replacement},
+ * {@link dev.regente.election.confirmation.IgnoringVoters},
  * {@link dev.regente.election.confirmation.Peers}, {@link
  * dev.regente.election.confirmation.PeerProcesses} and {@link dev.regente.election.confirmation.PeerDiskChangeHandler} deal with
  * new, replaced and copied disks (R13).

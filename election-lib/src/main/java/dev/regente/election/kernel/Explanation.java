@@ -62,6 +62,13 @@ public record Explanation(String key, List<Detail> details) {
      * which are connected. Such an election does not make the node unready.
      */
     public static final String NOT_OPEN_ON = "notOpenOn";
+    /**
+     * The name of a detail of a voter that gets nothing from the leader, and knows it only through other nodes. The detail
+     * names the leader.
+     */
+    public static final String HEARSAY = "hearsay";
+    /** The name of a detail that lists the voters that ignore this one, because they know another data directory of it. */
+    public static final String IGNORED_BY = "ignoredBy";
 
     /** One named value. If the value is a duration, the name ends in its unit, as in {@code remainingMillis}. */
     public record Detail(String name, String value) {

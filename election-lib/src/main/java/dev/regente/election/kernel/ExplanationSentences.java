@@ -43,6 +43,12 @@ final class ExplanationSentences {
         if (!nonVoting.isEmpty() && !(nonVoting.startsWith(NEW_DISK) && lacksMajority())) {
             sentences.add(describeNonVoting(nonVoting));
         }
+        if (hasDetail(Explanation.HEARSAY)) {
+            String leader = formatNodeDetail(Explanation.HEARSAY);
+            sentences.add("It gets nothing from " + leader + ", and knows that leader only through other nodes (by"
+                    + " hearsay). Check the link between this node and " + leader);
+        }
+        addIfPresent(sentences, "Its data directory is ignored by ", formatNodeDetail(Explanation.IGNORED_BY));
         if (hasDetail(Explanation.EARLIER_LEASE_MILLIS)) {
             sentences.add(
                     "This node cannot support the leader for another " + getDetail(Explanation.EARLIER_LEASE_MILLIS)
@@ -108,7 +114,10 @@ final class ExplanationSentences {
             case Explanation.OTHER_HISTORY ->
                 "Ignoring " + formatNodeDetail("of") + ", which belongs to another cluster: " + reason;
             case "cannot-stand" -> "This node is not a candidate: " + reason;
-            case "backs-off" -> "No leader yet: " + reason + ". Trying again within " + getDetail("mostMillis") + " ms";
+            case "backs-off" ->
+                hasDetail(Explanation.HEARSAY)
+                        ? "This node starts no election"
+                        : "No leader yet: " + reason + ". Trying again within " + getDetail("mostMillis") + " ms";
             case "campaign-failed" -> "This node was not elected: " + reason;
             case "pre-check-no" ->
                 "Told " + formatNodeDetail("to") + " not to start an election: "
@@ -130,6 +139,7 @@ final class ExplanationSentences {
             case "keeps-the-lead" -> "Leadership was not transferred: " + reason;
             case "renews" -> "Asking for a new token, because a follower has voted in term " + getDetail("above");
             case "replaced" -> "Accepted the new data directory of " + formatNodeDetail("node");
+            case "replaced-without" -> "Replaced the disk without an answer from " + formatNodeDetail("voters");
             case "ignored-stranger" ->
                 "Ignoring " + formatNodeDetail("from") + ", whose data directory was wiped or replaced";
             case "ignored-earlier-life" ->

@@ -64,6 +64,8 @@ public sealed interface MemberAnswer {
          * outdated.
          */
         static final String STALE = "answers, but its disk is stale";
+        /** The beginning of the state of a node whose data directory other voters ignore. */
+        static final String IGNORED = "answers, but is ignored by ";
 
         /** Returns whether the answering node is connected to this member. */
         boolean isConnected() {

@@ -11,6 +11,7 @@ import dev.regente.election.members.MemberAnswer.Refused;
 import dev.regente.election.members.MemberAnswer.Wait;
 import dev.regente.election.tcp.MeshException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -113,6 +114,34 @@ public final class MemberClient {
             return refusals.iterator().next();
         }
         return best == null ? new Refused("no node answers" + problems) : best;
+    }
+
+    /**
+     * Like {@link #listMembers}, but also asks each connected voter whether others ignore it, which the leader cannot know.
+     */
+    public MemberAnswer inspectMembers() throws InterruptedException {
+        MemberAnswer answer = listMembers();
+        if (!(answer instanceof Listing listing)) {
+            return answer;
+        }
+        List<ListedMember> lines = new ArrayList<>();
+        for (ListedMember each : listing.members()) {
+            boolean isConnectedVoter =
+                    each.role() != Roster.Role.OBSERVER && each.isConnected();
+            lines.add(isConnectedVoter ? askWhetherIgnored(each) : each);
+        }
+        return new Listing(lines, listing.behind());
+    }
+
+    private ListedMember askWhetherIgnored(ListedMember voter) throws InterruptedException {
+        if (!(sendRequest(voter.id(), new MemberRequest.Show()) instanceof Listing own)) {
+            return voter;
+        }
+        return own.members().stream()
+                .filter(each -> each.id().equals(voter.id()) && each.state().startsWith(ListedMember.IGNORED))
+                .findFirst()
+                .map(each -> new ListedMember(voter.id(), voter.role(), voter.address(), each.state()))
+                .orElse(voter);
     }
 
     private String describeNode(NodeId node) {

@@ -5,6 +5,7 @@ import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.members.MemberAnswer.Done;
 import dev.regente.election.members.MemberAnswer.ListedMember;
@@ -184,7 +185,14 @@ public final class MemberService {
 
     private String describeState(Member member, Map<NodeId, String> links) {
         if (member.id().equals(self)) {
-            return kernel.isStale() ? ListedMember.STALE : "answers";
+            List<NodeId> ignoring = kernel.findIgnoringVoters();
+            if (kernel.isStale()) {
+                return ListedMember.STALE;
+            }
+            return ignoring.isEmpty()
+                    ? "answers"
+                    : ListedMember.IGNORED + LogPhrases.formatNodes(ignoring)
+                            + " (another data directory is known there; see its log)";
         }
         String link = links.getOrDefault(member.id(), "unknown here");
         boolean isSilent =

@@ -37,6 +37,11 @@ public record StoredVotes(NodeId id, FoundingRecord founding, List<TermRecord> e
                 && elections.stream().allMatch(each -> each.promisedTo() == null && each.boot() < TermRecord.Disk.LEAP);
     }
 
+    /** Returns whether any election of this node may vote with the directory. */
+    public boolean isAdmitted() {
+        return elections.stream().anyMatch(each -> each.disk().admitted());
+    }
+
     /** Returns the highest term in which any election of this node has voted. */
     public long findVotedTerm() {
         return elections.stream().mapToLong(TermRecord::promisedTerm).max().orElse(0);

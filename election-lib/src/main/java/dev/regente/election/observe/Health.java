@@ -33,13 +33,17 @@ public final class Health {
 
     /**
      * Checks readiness. Returns empty if this node is ready. Otherwise returns a sentence with the reason: the node
-     * cannot vote, knows no leader or is not live, or a callback of the application is stuck. A named election that only
+     * cannot vote, knows no leader or is not live, or a callback of the application is stuck. A voter of a single election
+     * is also not ready while it knows the leader only by {@linkplain Explanation#HEARSAY hearsay}. A named election that only
      * {@linkplain Explanation#NOT_OPEN_ON waits for other nodes to open it} needs neither a vote nor a leader, so that a
      * rolling deployment can add and remove elections.
      */
     public static Optional<String> whyNotReady(Election election) {
         Explanation state = election.explain();
-        boolean knowsLeader = election.leadership().leader().isPresent();
+        return whyNotReady(state, election.leadership().leader().isPresent(), election.whyMute(), election.name());
+    }
+
+    static Optional<String> whyNotReady(Explanation state, boolean knowsLeader, Optional<String> whyMute, String name) {
         if (state.detail(Explanation.NOT_OPEN_ON).isPresent()
                 && !NOT_ALIVE.contains(state.key())
                 && state.detail("callbackStuck").isEmpty()) {
@@ -49,11 +53,11 @@ public final class Health {
                 || (!knowsLeader && state.key().equals(Explanation.NO_LEADER))
                 || state.detail(Explanation.NON_VOTING).isPresent()
                 || state.detail(Explanation.EARLIER_LEASE_MILLIS).isPresent()
+                || (state.detail(Explanation.HEARSAY).isPresent() && name.isEmpty())
                 || state.detail("callbackStuck").isPresent()) {
             return Optional.of(state.toSentence());
         }
-        return election.whyMute()
-                .map(why -> "This node cannot vote: " + why + ".")
+        return whyMute.map(why -> "This node cannot vote: " + why + ".")
                 .or(() -> knowsLeader ? Optional.empty() : Optional.of("No leader is known."));
     }
 }

@@ -46,7 +46,11 @@ public enum LegacyBehaviour {
     /** A leader transfers the leadership to a follower whose connection has closed, as up to release 0.10. */
     TRANSFERS_WITHOUT_CONNECTION,
     /** At {@code tokens}, a node that cannot reach the successor of a transfer campaigns at once, as up to release 0.9. */
-    DEPOSES_UNREACHABLE_SUCCESSOR;
+    DEPOSES_UNREACHABLE_SUCCESSOR,
+    /** A node goes on naming a leader that it knew by hearsay, although nobody else names it, as up to release 0.10. */
+    KEEPS_HEARSAY,
+    /** An admitted disk takes no notice of the voters that have missed its replacement, as up to release 0.10. */
+    OVERLOOKS_MISSED_REPLACEMENT;
 
     /** How release 0.5 nominated, apart from having no {@link Stagger}. */
     public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Collections.unmodifiableSet(EnumSet.of(
@@ -62,7 +66,9 @@ public enum LegacyBehaviour {
             FORGETS_FAILED_TRANSFERS,
             ANSWERS_PROBES_WITHOUT_VOTE,
             ASKS_WITH_SLOW_DISK,
-            TRANSFERS_WITHOUT_CONNECTION);
+            TRANSFERS_WITHOUT_CONNECTION,
+            KEEPS_HEARSAY,
+            OVERLOOKS_MISSED_REPLACEMENT);
 
     /** Returns the behaviour of a recording, given whether its nodes stagger, and which releases it predates. */
     public static Set<LegacyBehaviour> ofRecording(

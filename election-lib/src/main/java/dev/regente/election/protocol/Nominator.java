@@ -117,6 +117,9 @@ public interface Nominator {
         /** Follows a leader that other nodes report, although its heartbeats do not reach this node. */
         void followReportedLeader(NodeId leader, long term);
 
+        /** Forgets a leader that only other nodes have reported. A lease store goes on naming its holder. */
+        default void forgetReportedLeader() {}
+
         /** Gives up for now; the kernel calls {@link Nominator#begin} again later. */
         void backOff(String reason);
 

@@ -72,6 +72,9 @@ public final class PreVoteRound {
     public void countAnswer(NodeId voter, boolean agrees, NodeId leader, long term) {
         if (agrees) {
             yes.add(voter);
+            if (hasMajority()) {
+                confirmation.forgetReportedLeader();
+            }
         } else if (leader != null && term >= namedTerm) {
             namedLeader = leader;
             namedTerm = term;
@@ -80,12 +83,14 @@ public final class PreVoteRound {
 
     /**
      * Ends a round that took too long, and tries again later. If other nodes have named a leader, this node follows
-     * that leader meanwhile.
+     * that leader meanwhile; otherwise it knows none.
      */
     public void giveUp() {
         node.deadlines().recordMissedRound(round);
         if (namedLeader != null) {
             confirmation.followReportedLeader(namedLeader, namedTerm);
+        } else {
+            confirmation.forgetReportedLeader();
         }
         confirmation.backOff(
                 hasMajority()

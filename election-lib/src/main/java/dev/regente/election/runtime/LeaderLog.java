@@ -44,6 +44,11 @@ final class LeaderLog {
         /** Returns why this node cannot vote although it is a voter; null if it can. */
         String nonVotingReason();
 
+        /** Returns the leader that this voter knows only through other nodes; empty also with a lease store. */
+        default Optional<NodeId> findLeaderKnownByHearsay() {
+            return Optional.empty();
+        }
+
         /** Returns the length of a pause of this process that ended at about the given time; 0 if there was none. */
         default long findPauseNanos(long endedNanos) {
             return 0;
@@ -103,6 +108,7 @@ final class LeaderLog {
 
     private final WarningSchedule leaderReminder = new WarningSchedule(0, MINUTE, 10 * MINUTE, 60 * MINUTE);
     private final WarningSchedule voteReminder = new WarningSchedule(WARN_AFTER_NANOS, DAY);
+    private final WarningSchedule hearsayReminder = new WarningSchedule(SECOND, 60 * MINUTE);
     private final Map<NodeId, WarningSchedule> peerReminders = new TreeMap<>();
     private final Map<NodeId, ClockDriftDetector> clockRates = new TreeMap<>();
     /** Warns only after a second measurement, because a single slow answer or write may have been caused by a pause. */
@@ -368,6 +374,11 @@ final class LeaderLog {
                     .accept(" has had no leader" + formatElectionNames(leaderless) + " for "
                             + formatDuration(now - since) + ": " + describeWhyNoLeader(leaderless.get(0)));
         }
+        Optional<String> unheard = view.findLeaderKnownByHearsay().map(LogPhrases::formatNode);
+        if (hearsayReminder.updateAndCheckDue(unheard.isPresent(), now)) {
+            warn.accept(" gets nothing from " + unheard.get() + ", and knows that leader only through other nodes (by"
+                    + " hearsay). Check the link between this node and " + unheard.get() + ".");
+        }
         if (slownessReminder.updateAndCheckDue(slowness.isPresent(), now)) {
             warn.accept(" may fail to become or stay the leader: " + slowness.get() + ".");
         }
@@ -400,7 +411,7 @@ final class LeaderLog {
             if (reminder.updateAndCheckDue(hasLeaders && !connected, now)) {
                 warn.accept(": " + LogPhrases.formatNode(peer) + " has been unavailable for "
                         + formatDuration(now - reminder.sinceNanos()) + " (" + link
-                        + "). The cluster tolerates one failure fewer until that node is back.");
+                        + "). The cluster tolerates one failure fewer until that node or the link to it is back.");
             }
         });
     }

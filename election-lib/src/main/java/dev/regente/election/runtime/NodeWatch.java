@@ -1,6 +1,7 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.clocks.ClockComparison;
+import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
@@ -229,6 +230,15 @@ final class NodeWatch implements LeaderLog.NodeStateView {
             }
         }
         return null;
+    }
+
+    @Override
+    public Optional<NodeId> findLeaderKnownByHearsay() {
+        return node.hosts().stream()
+                .map(host -> host.setup().election())
+                .filter(election -> election != null && election.followsByHearsay())
+                .findFirst()
+                .map(ElectionKernel::leader);
     }
 
     @Override

@@ -10,6 +10,7 @@ import static dev.regente.election.confirmation.ScriptedKernel.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.confirmation.NonVoting.Cause;
+import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
@@ -98,6 +99,73 @@ class AdmissionTest {
                 .as("node 1 must count this node as new too")
                 .contains(new Sent(1, new Greeting(null, 0, 0, 1, true, false)));
         assertThat(node.votes(1)).isTrue();
+    }
+
+    @Test
+    void voterThatNamesAnotherDiskIsAskedUntilItKnowsThisOne() {
+        node.start(ScriptedKernel.admitted());
+        greet(1, 33, false);
+        assertThat(node.kernel.findIgnoringVoters()).containsExactly(N1);
+        assertThat(node.fire(IgnoringVoters.RECHECK))
+                .containsExactly(new Sent(1, new Greeting(null, 0, 0, 1, false, true)));
+
+        greet(1, 3, false);
+        assertThat(node.kernel.findIgnoringVoters()).isEmpty();
+        assertThat(node.fire(IgnoringVoters.RECHECK)).isEmpty();
+        assertThat(node.effects.timers()).doesNotContainKey(IgnoringVoters.RECHECK);
+    }
+
+    @Test
+    void onlyAConnectedVoterWithItsKnownDiskCountsAsIgnoring() {
+        node.start(ScriptedKernel.admitted());
+        node.receive(1, 11, 1, new Greeting(null, 0, 0, 33, false, false));
+        greet(2, 33, false);
+        assertThat(node.kernel.findIgnoringVoters()).containsExactly(N2);
+
+        node.on(new Event.LinkDown<>(N2));
+        assertThat(node.kernel.findIgnoringVoters()).isEmpty();
+    }
+
+    @Test
+    void greetingDuringTheStartShowsTheMissedReplacementButBeginsNone() {
+        node.holdsWrites = true;
+        node.start(ScriptedKernel.admitted());
+        greet(1, 33, false);
+        node.holdsWrites = false;
+        node.ask(new ElectionAsk.Replace(false));
+
+        assertThat(node.kernel.findIgnoringVoters()).containsExactly(N1);
+        assertThat(node.kernel.isAdmitted()).isTrue();
+    }
+
+    @Test
+    void repeatedReplacementAsksAllVotersAndVotesOnlyAboveTheirTerms() {
+        node.start(EMPTY, new ElectionAsk.Replace(true));
+        accept(2, 4, 0);
+        assertThat(node.reasons).contains(ElectionKernel.REPLACED_WITHOUT);
+        greet(1, 33, false);
+
+        assertThat(receivers(node.ask(new ElectionAsk.Replace(false)), ReplaceRequest.class))
+                .containsExactly(1, 2);
+        accept(1, 7, 0);
+        assertWaits(Cause.RESTORED, N2);
+        accept(2, 9, 0);
+
+        assertThat(node.reasons).doesNotContain(ElectionKernel.REPLACED_WITHOUT);
+        assertThat(node.kernel.findObstacle()).isNull();
+        assertThat(node.kernel.findIgnoringVoters()).isEmpty();
+        assertThat(node.kernel.termRecord().promisedTerm()).isEqualTo(9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {3, 33})
+    void diskThatAllVotersKnowOrAllIgnoreIsNotReplacedAgain(long knownDisk) {
+        node.start(ScriptedKernel.admitted());
+        greet(1, knownDisk, false);
+        greet(2, knownDisk, false);
+
+        assertThat(node.ask(new ElectionAsk.Replace(true))).isEmpty();
+        assertThat(node.kernel.isAdmitted()).isTrue();
     }
 
     @Test

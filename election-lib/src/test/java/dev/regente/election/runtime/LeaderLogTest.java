@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LeaderLogTest {
     private static final long SECOND = 1_000_000_000L;
     private static final String REFUSED =
-            " (connection refused). The cluster tolerates one failure fewer until that node is back.";
+            " (connection refused). The cluster tolerates one failure fewer until that node or the link to it is back.";
     private static final NodeId N1 = NodeId.of(1);
     private static final NodeId N2 = NodeId.of(2);
     private static final NodeId N3 = NodeId.of(3);
@@ -29,6 +29,7 @@ class LeaderLogTest {
     private final Map<NodeId, String> links = new TreeMap<>(Map.of(N2, "connected", N3, "connected"));
     private final List<String> lines = new ArrayList<>();
     private String nonVotingReason;
+    private Optional<NodeId> hearsay = Optional.empty();
     private boolean waitsForUnknownHolder;
     private Optional<String> clockProblem = Optional.empty();
     private Optional<String> storeProblem = Optional.empty();
@@ -49,6 +50,11 @@ class LeaderLogTest {
                 @Override
                 public String nonVotingReason() {
                     return nonVotingReason;
+                }
+
+                @Override
+                public Optional<NodeId> findLeaderKnownByHearsay() {
+                    return hearsay;
                 }
 
                 @Override
@@ -106,6 +112,17 @@ class LeaderLogTest {
     private void assertLogged(String... expected) {
         assertThat(lines).containsExactly(expected);
         lines.clear();
+    }
+
+    @Test
+    void lastingHearsayIsLoggedOnceWithTheLinkToCheck() {
+        hearsay = Optional.of(N3);
+        advanceSeconds(1);
+        assertLogged();
+        advanceSeconds(30);
+        assertLogged(
+                "WARN Node 1 gets nothing from node 3, and knows that leader only through other nodes (by hearsay)."
+                        + " Check the link between this node and node 3.");
     }
 
     @Test

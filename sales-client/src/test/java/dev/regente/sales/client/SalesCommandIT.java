@@ -941,8 +941,26 @@ class SalesCommandIT {
         assertThat(portuguese.err()).isEqualTo("Não realizado: a senha atual não confere\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({"voter, 3, false, 0", "voter, 3, true, 1", "witness, null, false, 1", "observer, null, false, 0"})
+    void statusCheckFailsIfAVoterGetsNothingFromTheCoordinator(String role, String leader, boolean hearsay, int status)
+            throws Exception {
+        node.on("GET", "/api/cluster", 200, """
+                {"self":3,"leader":3,"serving":true,"nodes":[{"id":3,"role":"voter"}]}""");
+        try (FakeNode other = new FakeNode()) {
+            other.on("GET", "/api/cluster", 200, """
+                    {"self":1,"leader":%s,"hearsay":%s,"nodes":[{"id":1,"role":"%s"}]}""".formatted(leader, hearsay, role));
+
+            Result check = run("--servers", node.address() + "," + other.address(), "status", "--check");
+
+            assertThat(check.status()).isEqualTo(status);
+            assertThat(check.err().contains("Node 1 gets nothing from the coordinator, node 3"))
+                    .isEqualTo(status == 1);
+        }
+    }
+
     @Test
-    void statusCheckFailsOnlyWithoutCoordinator() {
+    void statusCheckFailsWithoutCoordinator() {
         String address = node.address().toString();
         assertThat(run("--servers", address, "status", "--check").status()).isZero();
         node.on("GET", "/api/cluster", 200, """

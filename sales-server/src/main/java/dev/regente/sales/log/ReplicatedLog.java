@@ -224,7 +224,8 @@ public class ReplicatedLog extends AbstractSalesLog {
     }
 
     private boolean isVoting() {
-        return election().votingState().kind() == VotingState.Kind.VOTING;
+        VotingState.Kind kind = election().votingState().kind();
+        return kind == VotingState.Kind.VOTING || kind == VotingState.Kind.IGNORED_DISK;
     }
 
     // ---- callers

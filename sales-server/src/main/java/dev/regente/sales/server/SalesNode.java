@@ -280,6 +280,12 @@ public final class SalesNode implements AutoCloseable {
             }
 
             @Override
+            public boolean followsByHearsay() {
+                Election running = runningElection;
+                return running != null && running.leadership().hearsay();
+            }
+
+            @Override
             public int reachableVoters() {
                 Election running = runningElection;
                 return running == null ? 0 : running.control().reachableVoters().orElse(0);

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Safety;
+import dev.regente.election.VotingState;
 import dev.regente.election.kernel.Value;
+import dev.regente.kit.FreePorts;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Cpf;
@@ -64,6 +66,66 @@ class ReadinessIT {
             cluster.awaitReady(1);
             cluster.stop(2);
             cluster.record("after");
+        }
+    }
+
+    @Test
+    void nodeThatAVoterIgnoresIsReadyOnlyAfterAnotherReplacement(@TempDir Path directory) throws Exception {
+        try (TestCluster cluster = TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+            for (int id : List.of(1, 2, 3)) {
+                cluster.awaitReady(id);
+            }
+            cluster.record("before");
+            cluster.stop(1);
+            cluster.stop(2);
+            Files.move(cluster.data(2), directory.resolve("lost"));
+            try (Election forced = cluster.startReplacement(2, cluster.peers, true)) {
+                await("forced", () -> forced.votingState().kind() == VotingState.Kind.VOTING);
+            }
+            cluster.start(1);
+            cluster.start(2);
+            await(
+                    "node 2 says why it is not ready",
+                    () -> ready(cluster, 2).body().toString().contains("ignored by node 1"));
+
+            cluster.stop(2);
+            try (Election again = cluster.startReplacement(2, cluster.peers, false)) {
+                await("ignored", () -> again.votingState().kind() == VotingState.Kind.IGNORED_DISK);
+                again.control().request(new ElectionRequest.Replace(false));
+                await("replaced", () -> again.votingState().kind() == VotingState.Kind.VOTING);
+            }
+            cluster.start(2);
+            cluster.awaitReady(1);
+            cluster.awaitReady(2);
+            cluster.stop(3);
+            assertThat(cluster.record("before")).as("it was there already").isTrue();
+        }
+    }
+
+    @Test
+    void nodeThatGetsNothingFromTheCoordinatorNamesTheLink(@TempDir Path directory) throws Exception {
+        try (TestCluster cluster = TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+            for (int id : List.of(1, 2, 3)) {
+                cluster.awaitReady(id);
+            }
+            // Nodes 1 and 3 look for each other at ports where nobody listens.
+            String[] right = cluster.peers.split(",");
+            String[] wrong = FreePorts.peers(3).split(",");
+            cluster.stop(1);
+            cluster.stop(3);
+            cluster.start(3, String.join(",", wrong[0], right[1], right[2]));
+            await("node 3 serves", () -> cluster.serves(3));
+            cluster.start(1, String.join(",", right[0], right[1], wrong[2]));
+
+            await(
+                    "node 1 names the link",
+                    () -> ready(cluster, 1).body().toString().contains("the link between node 1 and node 3"));
+            await("its status says so", () -> TestCluster.ask(cluster.uri(1, "/api/cluster"), "GET", null, "")
+                    .body()
+                    .path("hearsay")
+                    .asBoolean());
+            cluster.awaitReady(2);
+            cluster.awaitReady(3);
         }
     }
 

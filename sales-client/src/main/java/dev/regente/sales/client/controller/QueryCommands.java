@@ -12,6 +12,7 @@ import dev.regente.sales.client.view.ReportView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -173,7 +174,10 @@ public final class QueryCommands {
     /** Shows each node's state, including the node that it regards as the coordinator. This command needs no login. */
     @Command(name = "status", description = "Show the state of each node, and which one coordinates.")
     public static final class Status extends SalesAction {
-        @Option(names = "--check", description = "Exit with 1 if no coordinator is serving; for scripts and monitors.")
+        @Option(
+                names = "--check",
+                description =
+                        "Exit with 1 if no coordinator is serving, or if a voter that answers gets nothing from it; for scripts and monitors.")
         private boolean check;
 
         private final ArrayNode nodes = JsonNodeFactory.instance.arrayNode();
@@ -199,18 +203,43 @@ public final class QueryCommands {
             String text = new ReportView(texts()).formatStatus(views);
             List<NodeStatus> answered =
                     views.stream().filter(NodeStatus::hasResponded).toList();
-            if (check
-                    && answered.stream()
-                            .noneMatch(view -> view.cluster().path("serving").asBoolean())) {
+            Optional<SalesException> problem = check ? findProblem(answered, views.size()) : Optional.empty();
+            if (problem.isPresent()) {
                 if (!options().isJsonOutput()) {
                     printLine(out(), text);
                 }
-                throw SalesException.notDone(
-                        SalesException.Kind.NO_COORDINATOR,
-                        String.valueOf(answered.size()),
-                        String.valueOf(views.size()));
+                throw problem.get();
             }
             print(newJsonObject().set("nodes", nodes), text);
+        }
+
+        private static Optional<SalesException> findProblem(List<NodeStatus> answered, int asked) {
+            Optional<NodeStatus> coordinator = answered.stream()
+                    .filter(view -> view.cluster().path("serving").asBoolean())
+                    .findFirst();
+            if (coordinator.isEmpty()) {
+                return Optional.of(SalesException.notDone(
+                        SalesException.Kind.NO_COORDINATOR, String.valueOf(answered.size()), String.valueOf(asked)));
+            }
+            return answered.stream()
+                    .filter(view -> isCutOffVoter(view.cluster()))
+                    .findFirst()
+                    .map(view -> SalesException.notDone(
+                            SalesException.Kind.CUT_OFF, formatId(view), formatId(coordinator.get())));
+        }
+
+        private static String formatId(NodeStatus view) {
+            return String.valueOf(view.cluster().path("self").asLong());
+        }
+
+        private static boolean isCutOffVoter(JsonNode cluster) {
+            for (JsonNode node : cluster.path("nodes")) {
+                if (node.path("id").equals(cluster.path("self"))
+                        && !node.path("role").asText().equals("observer")) {
+                    return cluster.path("hearsay").asBoolean() || !cluster.hasNonNull("leader");
+                }
+            }
+            return false;
         }
 
         @Override

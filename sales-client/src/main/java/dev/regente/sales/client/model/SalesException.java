@@ -38,6 +38,8 @@ public final class SalesException extends Exception {
          * responded, how many were asked.
          */
         NO_COORDINATOR,
+        /** A coordinator is serving, but a voter gets nothing from it. Arguments: the voter, the coordinator. */
+        CUT_OFF,
         /**
          * Nodes responded, but the deadline passed without a result. Arguments: the deadline, the node of the last
          * failed attempt, the reason for that failure.

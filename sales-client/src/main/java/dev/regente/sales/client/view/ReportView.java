@@ -201,6 +201,9 @@ public record ReportView(LocalizedMessages texts) {
             text.append(texts.formatMessage(
                     "status.certificate", TextSanitizer.sanitize(end.asText().split("T", 2)[0])));
         }
+        if (cluster.path("hearsay").asBoolean()) {
+            text.append(texts.formatMessage("status.hearsay"));
+        }
         for (String problem : List.of("noVote", "trouble")) {
             if (cluster.path(problem).isTextual()) {
                 text.append(texts.formatMessage("status." + problem, readSafeText(cluster, problem)));

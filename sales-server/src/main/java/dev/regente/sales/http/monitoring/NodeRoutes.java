@@ -75,6 +75,7 @@ public final class NodeRoutes {
     public void serveClusterStatus(ClientExchange exchange) {
         ObjectNode answer = toStatusJson(log.status());
         answer.put("noVote", health.nonVotingReason().orElse(null));
+        answer.put("hearsay", health.followsByHearsay());
         answer.put(
                 "certificateEnd",
                 Stream.concat(
@@ -161,7 +162,7 @@ public final class NodeRoutes {
     /**
      * {@code GET /health/ready}: responds with 200 if this node is ready, and otherwise with 503 and the reason. A node
      * is ready if it has started and has not failed, and if it either serves as the {@linkplain SalesLog coordinator},
-     * or knows the coordinator and counts towards a majority. An observer need not count towards a majority. Once this
+     * or hears the coordinator and counts towards a majority. An observer need not count towards a majority. Once this
      * node is ready, a rolling update may safely stop the next node.
      */
     public void serveReadiness(ClientExchange exchange) {
@@ -172,6 +173,11 @@ public final class NodeRoutes {
         }
         if (detail.isEmpty()) {
             detail = status.trouble().orElse("");
+        }
+        if (detail.isEmpty() && health.followsByHearsay() && status.leader().isPresent()) {
+            int leader = status.leader().get().number();
+            detail = "the node gets nothing from the coordinator, node " + leader + ": check the link between node "
+                    + status.self().number() + " and node " + leader;
         }
         if (detail.isEmpty() && !status.serving() && status.leaderHttpAddress().isEmpty()) {
             detail = "no coordinator is known"

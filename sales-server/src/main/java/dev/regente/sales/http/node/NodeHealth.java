@@ -21,6 +21,11 @@ public interface NodeHealth {
         return Optional.empty();
     }
 
+    /** Returns whether this voter gets nothing from the leader, and knows it only through other nodes. */
+    default boolean followsByHearsay() {
+        return false;
+    }
+
     /** Returns to how many voters this node is connected, itself included. */
     default int reachableVoters() {
         return 0;

@@ -1,0 +1,70 @@
+package dev.regente.election.confirmation;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.StateFields;
+import dev.regente.election.protocol.LocalNode;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Tracks the voters that ignore this node's admitted disk, because they know another one (rule R13). Usually they were
+ * absent during a forced replacement. Nothing is stored, because each connection begins with a greeting.
+ */
+final class IgnoringVoters {
+    /** The timer for asking again. A voter that learns of this disk from a new list of members does not say so. */
+    static final String RECHECK = "IGNORED";
+
+    private final LocalNode node;
+    private final Consumer<NodeId> requestGreeting;
+    private final TreeSet<NodeId> peers = new TreeSet<>();
+
+    IgnoringVoters(LocalNode node, Consumer<NodeId> requestGreeting) {
+        this.node = node;
+        this.requestGreeting = requestGreeting;
+    }
+
+    List<NodeId> list() {
+        return peers.isEmpty() || !node.hasVote()
+                ? List.of()
+                : peers.stream().filter(node.otherVoters()::contains).toList();
+    }
+
+    /** Returns whether the voters that do not ignore this node are a majority. */
+    boolean leavesMajority() {
+        return node.otherVoters().size() + 1 - list().size() >= node.quorum();
+    }
+
+    void add(NodeId voter) {
+        if (peers.add(voter)) {
+            node.startTimer(RECHECK, node.settings().timeoutNanos());
+        }
+    }
+
+    void remove(NodeId peer) {
+        peers.remove(peer);
+    }
+
+    void clear() {
+        peers.clear();
+    }
+
+    void askAgain() {
+        peers.retainAll(list());
+        if (!peers.isEmpty()) {
+            if (node.isStarted()) {
+                peers.forEach(requestGreeting);
+            }
+            node.startTimer(RECHECK, node.settings().timeoutNanos());
+        }
+    }
+
+    /** Saves or restores the state of this object; see {@link StateFields}. */
+    void saveOrRestoreFields(StateFields state) {
+        if (state.optional("ignoredBy", !peers.isEmpty())) {
+            state.nodes("ignoredBy", peers);
+        } else {
+            peers.clear();
+        }
+    }
+}
