@@ -126,8 +126,7 @@ public final class MemberClient {
         }
         List<ListedMember> lines = new ArrayList<>();
         for (ListedMember each : listing.members()) {
-            boolean isConnectedVoter =
-                    each.role() != Roster.Role.OBSERVER && each.isConnected();
+            boolean isConnectedVoter = each.role() != Roster.Role.OBSERVER && each.isConnected();
             lines.add(isConnectedVoter ? askWhetherIgnored(each) : each);
         }
         return new Listing(lines, listing.behind());

@@ -1,6 +1,5 @@
 package dev.regente.kit;
 
-import org.junit.jupiter.api.Tag;
 import static dev.regente.kit.OperatedCluster.VOTERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
