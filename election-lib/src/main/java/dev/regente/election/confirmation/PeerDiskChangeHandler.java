@@ -40,7 +40,7 @@ record PeerDiskChangeHandler(
         }
         long lease = voter.termRecord().leaseNanos();
         // If this node's own disk was restored, it may lack its newest votes. The terms of those votes are less than
-        // LEAP above the stored term, so adding LEAP covers them all.
+        // LEAP above the stored term, so adding LEAP covers them all, unless the terms have jumped since the backup.
         long promised = voter.promisedTerm() + (admission.isRestoredFromCopy() ? TermRecord.Disk.LEAP : 0);
         outbox.send(from, new ReplaceAccepted(identity, boot, promised, lease));
     }

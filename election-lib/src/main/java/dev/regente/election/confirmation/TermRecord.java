@@ -69,8 +69,9 @@ public record TermRecord(
             boolean returned) {
         /**
          * The amount by which the boot number and the term are raised after a restore. It is more than the boots and
-         * terms that a node can go through between a backup and its restore. As a result, messages of the original disk
-         * count as those of an earlier boot, and no fencing token is issued twice.
+         * terms that a node can go through between a backup and its restore, unless another such jump lies
+         * between the two. With that exception, messages of the original disk count as those of an earlier boot, and no
+         * fencing token is issued twice.
          */
         public static final int LEAP = 1_000_000;
 

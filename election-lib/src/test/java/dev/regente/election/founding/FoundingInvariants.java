@@ -22,7 +22,7 @@ import java.util.Set;
 
 /**
  * The promises to the user of an {@link EditedCluster}, across all lineages: one leader at a time, growing tokens, and
- * no acknowledged entry missing. They hold until an {@link Exemption} occurs; {@code operations.md} lists the same ones.
+ * no acknowledged entry missing. They hold until an {@link Exemption} occurs; {@code recovery.md} lists the same ones.
  */
 final class FoundingInvariants {
     /** The known ways to break the promises. */

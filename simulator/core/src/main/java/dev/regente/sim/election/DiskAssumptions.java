@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /**
  * Reads the voters' records, and marks an assumption as broken when a lost or restored disk meets one of the exceptions
- * in {@code docs/concepts/guarantees.md}. The exceptions for one and two voters are stated in terms of the lists and terms
+ * in {@code docs/library/recovery.md}. The exceptions for one and two voters are stated in terms of the lists and terms
  * on the disks, which a scenario does not determine, so those excuses rest on what the kernels have stored.
  */
 final class DiskAssumptions implements Checker {
