@@ -49,7 +49,7 @@ class PlantedSourceDefectsTest {
                     "RoleChanges",
                     "if (leader.hasVotersInHigherTerm() || leader.leadTerm() <= termFloor) {",
                     "if (leader.holdsToken()) {",
-                    "safety: leased",
+                    "safety: tokens",
                     "{ at: 100ms, flap: 1, down: 100ms, up: 100ms, for: 5s }",
                     "terms-bounded"));
 
