@@ -5,6 +5,7 @@ import dev.regente.sim.core.Simulation;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.Target;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,6 +52,7 @@ final class DeadlineOrigin {
     private final List<Period> periods = new ArrayList<>();
     private final Set<Long> candidates = new LinkedHashSet<>(List.of(0L));
     private int healCount;
+    private long lastHealNanos;
 
     DeadlineOrigin(Scenario scenario, Simulation simulation, MessageFaultInterceptor messages) {
         this.simulation = simulation;
@@ -88,13 +90,39 @@ final class DeadlineOrigin {
         } else if (fault instanceof Fault.Cut || fault instanceof Fault.Partition) {
             int healsBefore = healCount;
             period.isInForce = () -> healCount == healsBefore;
+        } else if (fault instanceof Fault.FlapLink flap) {
+            long lastCutNanos = endWithLastCycle(period, flap.downNanos(), flap.upNanos());
+            period.isInForce = () -> lastHealNanos <= lastCutNanos;
+        } else if (fault instanceof Fault.FlapNode flap) {
+            long lastCrashNanos = endWithLastCycle(period, flap.downNanos(), flap.upNanos());
+            List<NodeId> targets = flap.target() instanceof Target.Ids named
+                    ? named.ids()
+                    : changed.stream().map(ProcessState::node).toList();
+            period.isInForce = () ->
+                    simulation.now() <= lastCrashNanos || !targets.stream().allMatch(simulation::isUp);
         } else if (effect instanceof MessageFaultInterceptor.ActiveFault active) {
-            period.isInForce = () -> messages.isActive(active);
+            period.isInForce = () -> messages.canStillAct(active);
         } else if (fault instanceof Fault.Heal) {
             healCount++;
+            lastHealNanos = simulation.now();
         }
         endUndonePeriods();
         return effect;
+    }
+
+    /** Ends the period of a flap with its last repair, and returns when its last cycle begins. */
+    private long endWithLastCycle(Period period, long downNanos, long upNanos) {
+        long lastNanos = period.endNanos - 1;
+        long cycleBeginNanos = lastNanos - (lastNanos - period.beginNanos) % (downNanos + upNanos);
+        endEarly(period, cycleBeginNanos + downNanos);
+        return cycleBeginNanos;
+    }
+
+    private void endEarly(Period period, long nanos) {
+        if (!countsAsPlanned && nanos < period.endNanos) {
+            period.endNanos = nanos;
+            candidates.add(nanos);
+        }
     }
 
     private ProcessState stateOf(NodeId node) {
@@ -105,12 +133,11 @@ final class DeadlineOrigin {
         return state.equals(stateOf(state.node()));
     }
 
-    /** Must be called after each start and each crash. */
+    /** Must be called after each start, each crash, and the first hit of a message fault. */
     void endUndonePeriods() {
         for (Period period : periods) {
-            if (!countsAsPlanned && simulation.now() < period.endNanos && !period.isInForce.getAsBoolean()) {
-                period.endNanos = simulation.now();
-                candidates.add(period.endNanos);
+            if (simulation.now() < period.endNanos && !period.isInForce.getAsBoolean()) {
+                endEarly(period, simulation.now());
             }
         }
     }

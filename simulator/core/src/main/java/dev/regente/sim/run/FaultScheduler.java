@@ -110,6 +110,7 @@ final class FaultScheduler implements Checker {
                                 .findFirst()
                                 .orElse("a random fault"));
         origin.recordEffect(hit, effect);
+        origin.endUndonePeriods();
     }
 
     /** Says from which fault the deadlines of written expectations count; empty if there is none. */

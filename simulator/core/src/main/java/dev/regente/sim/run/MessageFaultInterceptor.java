@@ -244,8 +244,9 @@ final class MessageFaultInterceptor implements Interceptor {
         return rule;
     }
 
-    boolean isActive(ActiveFault rule) {
-        return rules.contains(rule);
+    /** A fault with {@code nth} is over after its one message, unless it holds that message. */
+    boolean canStillAct(ActiveFault rule) {
+        return rules.contains(rule) && (rule.nth == 0 || !rule.hasHit || rule.verdict.action() == Action.HOLD);
     }
 
     /** Ends a fault, and delivers the messages that it has held. */

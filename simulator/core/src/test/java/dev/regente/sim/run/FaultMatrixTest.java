@@ -263,6 +263,28 @@ class FaultMatrixTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            { at: 1s, flap: 4, down: 1s, up: 1s, for: 3900ms }
+            { at: 1s, flap: 4--any, down: 3s, up: 60s, for: 60s }
+            { at: 1s, flap: 4, down: 2s, up: 500ms, for: 5s }, { at: 2s, restart: 4 }, { at: 4s, restart: 4 }
+            { at: 1s, flap: 4--any, down: 2s, up: 500ms, for: 5s }, { at: 2s, heal: all }, { at: 4s, heal: all }
+            { at: 4s, crash: 4 }, { at: 1s, match: HEARTBEAT, nth: 2, do: drop, for: 60s }
+            { at: 1s, match: HEARTBEAT, nth: 2, do: hold, for: 3s }
+            """)
+    void faultThatCanChangeNothingMoreCountsOnlyUntilThen(String faults) {
+        ScenarioRun.Outcome outcome = new ScenarioRun(ScenarioYaml.read("matrix", """
+                        until: 10s
+                        cluster: { nodes: 4 }
+                        faults: [%s]
+                        expect: { eventually: { agreed-leader: 2s } }
+                        """.formatted(faults))).run();
+
+        assertThat(outcome.explain(outcome.expectations().get(0)).get(0))
+                .startsWith("the deadline counts from 4.000 s");
+        assertThat(outcome.held()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             loss: 70%                      | false
             corrupt: 70%                   | false
             straggle: 95%, straggler: 30s  | false
