@@ -231,7 +231,8 @@ final class DisturbanceTracker implements Checker {
         }
         if (world.kernel(node, ElectionProgram.PART) instanceof LeaseKernel candidate) {
             NodeId register = world.nodes().get(world.nodes().size() - 1);
-            return isUndisturbed(node, world)
+            // A candidate keeps nothing on its disk, so a wipe does not matter.
+            return (predatesRelease011 ? isUndisturbed(node, world) : !world.isPaused(node))
                     && candidate.whyIneligible() == null
                     && isUndisturbed(register, world)
                     && world.kernel(register, ElectionProgram.PART) instanceof SimulatedLeaseStore row

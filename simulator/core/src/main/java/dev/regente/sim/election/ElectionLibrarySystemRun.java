@@ -255,6 +255,11 @@ final class ElectionLibrarySystemRun implements SystemRun {
     }
 
     @Override
+    public boolean keepsStateOnDisk(NodeId node) {
+        return !hasRegister || node.equals(cluster.ids().get(cluster.ids().size() - 1));
+    }
+
+    @Override
     public boolean wasOnlyVoter(NodeId node) {
         // DiskAssumptions is more exact, because it reads what the disk holds. A wrapping system may not install it.
         return !watchesDisks && operator.wasOnlyVoter(node);

@@ -96,7 +96,9 @@ final class FaultApplier {
                 outlastsRestart ? nodes : nodes.stream().filter(possible).toList();
         String missingTarget = explainMissingTarget(fault.target(), ofDownNodes);
         FaultEffect effect = reached.isEmpty() ? () -> missingTarget : watchEffect(fault, reached, missingTarget);
-        if (ofDownNodes) {
+        if (reached.isEmpty() && (ofDownNodes || ofAnyNode) && !predatesRelease011) {
+            return effect; // a fault without a target breaks no assumption
+        } else if (ofDownNodes) {
             applyToDownNodes(fault, nodes);
         } else if (fault instanceof Fault.Restore restore) {
             restoreDisks(restore, nodes);
@@ -229,16 +231,24 @@ final class FaultApplier {
         } else if (fault instanceof Fault.Restart) {
             nodes.forEach(simulation::restart);
         } else {
-            lostDisks.recordWipe(nodes, simulation);
+            if (losesState(nodes)) {
+                lostDisks.recordWipe(nodes, simulation);
+            }
             nodes.forEach(simulation::wipe);
         }
     }
 
+    private boolean losesState(List<NodeId> nodes) {
+        return predatesRelease011 || nodes.stream().anyMatch(system::keepsStateOnDisk);
+    }
+
     private void restoreDisks(Fault.Restore restore, List<NodeId> nodes) {
-        lostDisks.recordRestore(nodes, simulation);
-        if (restore.silent()) {
-            assumptions.markBroken(
-                    Assumption.HONEST_DISK, "a disk was restored from an older copy without the node noticing");
+        if (losesState(nodes)) {
+            lostDisks.recordRestore(nodes, simulation);
+            if (restore.silent()) {
+                assumptions.markBroken(
+                        Assumption.HONEST_DISK, "a disk was restored from an older copy without the node noticing");
+            }
         }
         for (NodeId id : nodes) {
             boolean runs = simulation.isUp(id);
@@ -257,11 +267,10 @@ final class FaultApplier {
         } else if (fault instanceof Fault.Pause) {
             nodes.forEach(id -> simulation.pause(id, lasting));
         } else if (fault instanceof Fault.Suspend) {
-            assumptions.markBroken(
-                    Assumption.CLOCK_BOUND, "a node's machine was suspended, and its clock stood still meanwhile");
+            breakClockBound(nodes, "a node's machine was suspended, and its clock stood still meanwhile");
             nodes.forEach(id -> simulation.suspend(id, lasting));
         } else if (fault instanceof Fault.JumpClock jump) {
-            assumptions.markBroken(Assumption.CLOCK_BOUND, "a clock jumped");
+            breakClockBound(nodes, "a clock jumped");
             nodes.forEach(id -> simulation.jumpClock(id, jump.byNanos()));
         } else if (fault instanceof Fault.FlapNode flap) {
             long end = simulation.now() + lasting;
@@ -276,6 +285,13 @@ final class FaultApplier {
             nodes.forEach(simulation::failDisk);
         } else if (fault instanceof Fault.DeleteRecord) {
             nodes.forEach(id -> system.deleteRecord(simulation, id));
+        }
+    }
+
+    /** A node that is down measures no time. */
+    private void breakClockBound(List<NodeId> nodes, String why) {
+        if (predatesRelease011 || nodes.stream().anyMatch(simulation::isUp)) {
+            assumptions.markBroken(Assumption.CLOCK_BOUND, why);
         }
     }
 

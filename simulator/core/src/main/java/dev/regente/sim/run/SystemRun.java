@@ -121,6 +121,11 @@ public interface SystemRun {
         return world.nodes();
     }
 
+    /** Returns whether the system's guarantees depend on the disk of the given node. */
+    default boolean keepsStateOnDisk(NodeId node) {
+        return true;
+    }
+
     /** Returns the voters whose majority the given running node needs to become the leader. */
     default List<NodeId> votersKnownTo(NodeId node, World world) {
         return voters(world);

@@ -15,6 +15,9 @@ class JudgedGuaranteesTest {
         safety: classic     | { at: 1s, jump-clock: 1, by: 1s }                    | []           | []           |
         algorithm: database | { at: 1s, slow-link: any--any, by: 1ms }             | [L1, S1, S2] | []           |
         algorithm: database | { at: 1s, slow-link: any--3, by: 1s }                | [S1, S2]     | [L1]         | no-message-faults
+        algorithm: database | { at: 1s, restore: [1, 2], to: 1s ago, silent: true } | [L1, S1, S2] | []          |
+        algorithm: database | { at: 1s, crash: [1, 2], for: 1s }, { at: 1s, wipe: all } | [L1, S1, S2] | []      |
+        algorithm: database | { at: 1s, restore: 3, to: 1s ago }                   | []           | [L1, S1, S2] | no-disk-loss
         safety: leased      | { at: 5s, crash: leader }                            | [S1, S2]     | []           |
         safety: leased      | { at: 11990ms, crash: leader }                       | [S1, S2]     | [L1]         | before the deadline
         safety: leased      | { at: 1s, crash: [2, 3] }                            | [S1, S2]     | [L1]         | no node that may lead
@@ -32,6 +35,11 @@ class JudgedGuaranteesTest {
         safety: leased      | { at: 1s, restore: [1, 2, 3], to: 1ms ago }          | [L1, S1, S2] | []           |
         safety: leased      | { at: 1s, restore: 1, to: 1s ago, silent: true }     | []           | [L1, S1, S2] | honest-disk
         safety: leased      | { at: 1s, members: [2, 3] }                          | [L1, S1, S2] | []           |
+        down: [1]           | { at: 1s, jump-clock: 1, by: 1s }                    | [L1, S1, S2] | []           |
+        down: [1]           | { at: 1s, suspend: 1, for: 1s }                      | [L1, S1, S2] | []           |
+        safety: leased      | { at: 0s, drift-clock: leader, by: 5% }              | [L1, S1, S2] | []           |
+        safety: leased      | { at: 0s, restore: leader, to: 1s ago, silent: true } | [L1, S1, S2] | []          |
+        safety: leased      | { at: 1s, restart: 1, as: 2 }                        | [L1, S1, S2] | []           |
         settings: { legacy-0-10: true } | { at: 1s, jump-clock: 1, by: 1s }        | []           | []           |
         """)
     void guaranteeIsJudgedOrNamedWithItsReason(
