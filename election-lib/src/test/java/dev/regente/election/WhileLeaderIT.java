@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -63,6 +64,7 @@ class WhileLeaderIT {
     private final List<String> work = new CopyOnWriteArrayList<>();
 
     private final Semaphore mayReturn = new Semaphore(0);
+    private CountDownLatch mayBegin = new CountDownLatch(0);
     private Duration lease = LEASE;
     private String peers;
 
@@ -81,6 +83,7 @@ class WhileLeaderIT {
 
     private LeaderTask createTask(int id) {
         return lead -> {
+            mayBegin.await();
             work.add(id + " begins");
             try {
                 new Semaphore(0).acquire();
@@ -139,6 +142,13 @@ class WhileLeaderIT {
         return Integer.parseInt(work.get(0).split(" ")[0]);
     }
 
+    /** Opens {@link #mayBegin} once all nodes agree. A node that starts late can make the leader change its token. */
+    private int awaitWorkerOfSettledCluster() {
+        AwaitElection.awaitVoters(List.copyOf(nodes.values()));
+        mayBegin.countDown();
+        return awaitWorker();
+    }
+
     /** Waits until the leader has renewed its lease, which shows that it goes on leading. */
     private static void awaitRenewal(Election leader) {
         Lead lead = leader.lead().orElseThrow();
@@ -168,12 +178,12 @@ class WhileLeaderIT {
         boolean preempts = ending == Ending.PREEMPTION;
         Preemption preemption = preempts ? Preemption.afterStable(Duration.ofSeconds(6)) : Preemption.sticky();
         lease = preempts ? Duration.ofSeconds(5) : LEASE;
+        mayBegin = new CountDownLatch(1);
         for (int id = 1; id <= (preempts ? 2 : 3); id++) {
             start(kind, id, preemption);
         }
-        int first = awaitWorker();
+        int first = awaitWorkerOfSettledCluster();
         Election leader = nodes.get(first);
-        AwaitElection.awaitVoters(List.copyOf(nodes.values()));
         awaitRenewal(leader);
         CompletableFuture<?> call =
                 switch (ending) {
@@ -225,6 +235,7 @@ class WhileLeaderIT {
     @ParameterizedTest
     @CsvSource({"false", "true"})
     void refusedPreemptionIsNotRepeatedForATargetThatHasStopped(boolean startsAgain) throws Exception {
+        mayBegin = new CountDownLatch(1);
         List<String> trace = new CopyOnWriteArrayList<>();
         for (int id = 1; id <= 3; id++) {
             start(
@@ -234,8 +245,7 @@ class WhileLeaderIT {
                             .trace(trace::add)
                             .whileLeader(createTask(id), Duration.ofMillis(100)));
         }
-        int first = awaitWorker();
-        AwaitElection.awaitVoters(List.copyOf(nodes.values()));
+        int first = awaitWorkerOfSettledCluster();
         Election leader = nodes.get(first);
         Election target = nodes.get(first % 3 + 1);
         assertThat(leader.handOff(0).join().done()).isFalse();
@@ -273,11 +283,11 @@ class WhileLeaderIT {
     @ParameterizedTest
     @CsvSource({"SINGLE", "NAMED", "DATABASE"})
     void nodeWhoseTaskOutlastsItsLeadershipIsNoCandidateUntilItReturns(Kind kind) throws Exception {
+        mayBegin = new CountDownLatch(1);
         for (int id = 1; id <= 3; id++) {
             start(kind, id, Preemption.sticky());
         }
-        int first = awaitWorker();
-        AwaitElection.awaitVoters(List.copyOf(nodes.values()));
+        int first = awaitWorkerOfSettledCluster();
         Election old = nodes.get(first);
         ElectionDriver driver = old.local().requireDriver();
         long token = old.lead().orElseThrow().token();
