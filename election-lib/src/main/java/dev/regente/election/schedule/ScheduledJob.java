@@ -87,6 +87,8 @@ public final class ScheduledJob {
     private @Nullable Instant lastPoll;
     /** The last token under which this node has polled. Guarded by {@link #polling}. */
     private long lastToken = SlotKernel.NO_TOKEN;
+    /** Whether this node last led, or last found the job's row as a follower. Guarded by {@link #polling}. */
+    private boolean hasSeenRow;
 
     /** Why this process has stopped the job permanently, or null. */
     private volatile @Nullable String stoppedBecause;
@@ -478,17 +480,23 @@ public final class ScheduledJob {
                 return SlotKernel.NO_TOKEN;
             }
             Optional<Lead> lead = election.lead();
-            lead.ifPresentOrElse(any -> overdue.reset(), () -> overdue.update(now, kernel::onLastRunRead));
+            lead.ifPresentOrElse(any -> overdue.reset(), () -> overdue.update(now, this::onReadAsFollower));
             if (lead.isEmpty() || !tryHoldElection(lead.get())) {
                 return SlotKernel.NO_TOKEN;
             }
             long token = lead.get().token();
-            if (followsGap && lastToken != SlotKernel.NO_TOKEN && lastToken != token) {
-                // This node leads again, and has not watched the runs of the leaders in between.
+            if (followsGap && hasSeenRow && lastToken != token) {
+                // This node has not watched the runs of other leaders since it saw the row.
                 kernel.limitRepetitionTo(now.minus(UNSEEN_RUNS));
             }
             lastToken = token;
+            hasSeenRow = true;
             return token;
+        }
+
+        private void onReadAsFollower(@Nullable Run last) {
+            hasSeenRow = last != null;
+            kernel.onLastRunRead(last);
         }
 
         /** Makes the election's {@code close()} wait for this poll. Returns false if it is too late for that. */

@@ -80,6 +80,17 @@ class VanishedRowTest {
     }
 
     @Test
+    void followerThatHasNotPolledSinceItsStartRepeatsAtMost15Seconds() {
+        nodes.at(130).poll(2);
+        nodes.at(300).poll(1);
+        nodes.ran.clear();
+        nodes.store.rows.clear();
+        nodes.lead(2, 2);
+        nodes.at(310).poll(2);
+        assertThat(nodes.ran).containsExactly("n2 300");
+    }
+
+    @Test
     void lateFirstPollCatchesUpEverythingIfTheRowExists() {
         nodes.at(130).deployWithoutPoll(2, Schedule.every(Duration.ofMinutes(1)));
         nodes.jobs.get(2).catchesUp(100);
