@@ -323,7 +323,7 @@ public final class JdbcGuard {
         TokenValidation.check(token);
         Objects.requireNonNull(limit, "limit");
         if (BorrowedConnection.borrowAndRun(database, it -> readHighestToken(database, it, limit)) != token) {
-            seal(database, token, limit);
+            commitSeal(database, new SealClaim(database, token, limit));
         }
         Transaction.<Boolean, X>runAndCommit(database, new CommitClaim(database, token, limit), connection -> {
             work.run(connection);
@@ -401,8 +401,7 @@ public final class JdbcGuard {
                             + " earlier leader holds the guard. Stop that process, or end its session in the database."
                             + " To prevent this, give inTransaction a limit, and use admitAtCommit instead of admit";
                     LOG.warn("{}", reason);
-                    // Callers may depend on the class of the driver's exception, so it is not wrapped.
-                    e.addSuppressed(new SQLException(reason));
+                    throw SqlExceptions.explain(e, reason);
                 }
                 throw e;
             }

@@ -171,8 +171,10 @@ abstract class PauseContract {
             assertThatThrownBy(() -> guard.seal(database.pool, 2, Duration.ofSeconds(2)))
                     .isInstanceOf(isMySql ? SQLTimeoutException.class : PSQLException.class)
                     .hasFieldOrPropertyWithValue("SQLState", isMySql ? "70100" : "57014")
-                    .hasStackTraceContaining("an open transaction of an earlier leader holds the guard")
-                    .hasStackTraceContaining("give inTransaction a limit");
+                    .hasMessageContaining("an open transaction of an earlier leader holds the guard")
+                    .hasMessageContaining("give inTransaction a limit")
+                    .cause()
+                    .isInstanceOf(SQLException.class);
             open.commit();
         }
     }

@@ -13,11 +13,13 @@ import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.jdbc.Dialect;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
+import dev.regente.support.JdbcCall;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
@@ -130,6 +132,21 @@ abstract class TransactionContract {
                 }))
                 .isInstanceOf(StaleTokenException.class);
         assertThat(database.number("SELECT COUNT(*) FROM written")).isZero();
+    }
+
+    @Test
+    void oldTokenDoesNotRestoreARowThatVanishesAfterItsFirstRead() throws Exception {
+        JdbcGuard guard = database.sealedGuard(5);
+        AtomicInteger borrows = new AtomicInteger();
+        DataSource deleting = JdbcCall.intercept(database.pool, call -> {
+            if (call.hasName("getConnection") && borrows.incrementAndGet() == 2) {
+                database.execute("DELETE FROM regente_fencing");
+            }
+            return call.proceed();
+        });
+        assertThatThrownBy(() -> guard.inTransaction(deleting, 4, LONG, it -> {}))
+                .hasMessageContaining("has no row");
+        assertThat(database.number("SELECT COUNT(*) FROM regente_fencing")).isZero();
     }
 
     @Test
