@@ -29,8 +29,8 @@ public final class DateReader {
     private static final Pattern OTHER_ZONE = Pattern.compile("\\b(local|brt|utc|gmt)\\b");
 
     /** Matches the part of a heading that names a zone other than UTC. */
-    private static final Pattern LOCAL_ZONE =
-            Pattern.compile(" ?\\b(local|(de )?brasilia|brt|[ecmp][sd]t|ces?t|(utc|gmt) 0*[1-9]\\d*( \\d+)?)\\b");
+    private static final Pattern LOCAL_ZONE = Pattern.compile(" ?\\b(local|((?<= )horario )?(de )?brasilia|brt"
+            + "|[ecmp][sd]t|ces?t|(america|europe|asia) .+|(utc|gmt) 0*[1-9]\\d*( \\d+)?)\\b");
 
     /** Matches a part of a date that gives a time other than midnight. */
     private static final Pattern TIME_OF_DAY = Pattern.compile("[1-9]0?[:h]|[:h]0?[1-9]|^\\d{5}[.,]0*[1-9]");
@@ -62,9 +62,11 @@ public final class DateReader {
                 name -> mayBeUtc && isTimeHeading(HeadingPatterns.removeUtc(name), HeadingPatterns.removeUtc(heading));
         Predicate<String> isLocalTime = name -> LOCAL_ZONE.matcher(name).find()
                 && isTimeHeading(LOCAL_ZONE.matcher(name).replaceAll("").strip(), heading);
+        Predicate<String> isLocalDate = LOCAL_ZONE.asPredicate().and(name -> name.matches(".*" + DATE_WORD + ".*"));
         // Of a local time and a time in UTC, the date belongs to the one whose heading agrees with its own.
         int agreeing = findColumn(columns, isTime.and(name -> HeadingPatterns.namesUtc(name) == isDateInUtc));
-        boolean isDateLocal = !isDateInUtc && findColumn(columns, isLocalTime) >= 0;
+        int local = isDateInUtc || findColumn(columns, isLocalDate) >= 0 ? -1 : findColumn(columns, isLocalTime);
+        boolean isDateLocal = local >= 0 && (agreeing < 0 || local < agreeing);
         timeColumn = isDateLocal ? -1 : agreeing >= 0 ? agreeing : findColumn(columns, isTime);
         isTimeInUtc = timeColumn >= 0 && HeadingPatterns.namesUtc(columns.normalizedHeading(timeColumn));
         zoneColumn = mayBeUtc ? findColumn(columns, ZONE_HEADING.asMatchPredicate()) : -1;
