@@ -398,6 +398,36 @@ class LauncherTest {
         assertThat(Files.exists(home.resolve(".regente/lock"))).isEqualTo(expected.equals("waits"));
     }
 
+    /** Another start acts right after this one has found the lock of the archive to be old. */
+    @ParameterizedTest
+    @CsvSource({"':', true", "'touch \"$1\"', false", "'mkdir -p \"${1%.making}.old.making\"', false"})
+    @DisabledOnOs(OS.WINDOWS)
+    void staleLockOfTheArchiveIsDeletedByOnlyOneStart(String otherStart, boolean trains) throws Exception {
+        Path jdk = fakeJdk("21");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\n: >trained\n");
+        Path find = Files.writeString(
+                dir.resolve("find"),
+                "#!/bin/sh\nPATH=${PATH#*:}; find \"$@\"; case $1 in *.making) " + otherStart + " ;; esac\n");
+        Files.setPosixFilePermissions(find, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.createFile(home.resolve("cli/target/built"));
+        Path lock = Files.createDirectories(home.resolve(".regente/full-21.jsa.making"));
+        Files.setLastModifiedTime(lock, FileTime.fromMillis(0));
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                jdk + "",
+                "REGENTE_NO_BUILD",
+                "",
+                "REGENTE_WAIT",
+                "1",
+                "PATH",
+                dir + ":" + System.getenv("PATH"));
+
+        assertThat(run(home, environment, "./regente", "key").out()).contains("dev.regente.cli.Main");
+        assertThat(Files.exists(home.resolve("trained"))).isEqualTo(trains);
+        assertThat(Files.exists(lock)).isEqualTo(!trains);
+    }
+
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void longWaitForABuildNamesTheLock() throws Exception {
