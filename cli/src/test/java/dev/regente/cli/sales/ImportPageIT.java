@@ -138,6 +138,19 @@ class ImportPageIT extends PagesFixture {
     }
 
     @Test
+    void amountBesideAQuantityHasANoteThatLeadsToTheOtherSum() throws Exception {
+        openImport();
+        upload("items.csv", "Loja;Vendedor;Quantidade;Valor\nmartins-1;45678901234;100;12,50\n");
+        browser.awaitText("#import", "Se Valor for o preço de uma unidade", "1.250,00");
+        browser.awaitText("#import .found", "12,50");
+
+        choose("[aria-labelledby='import-heading-3']", "unit-price");
+
+        browser.awaitText("#import .found", "1.250,00");
+        assertThat(browser.readText("#import")).doesNotContain("Se Valor for");
+    }
+
+    @Test
     void fileIsNotSentAgainAfterItsAnswerWasLost() throws Exception {
         openImport();
         browser.executeScript("const real = window.fetch; window.uploads = 0; window.fetch = (url, options) => {"
