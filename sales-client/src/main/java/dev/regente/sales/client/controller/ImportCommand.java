@@ -26,6 +26,8 @@ import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -168,6 +170,7 @@ public final class ImportCommand extends SalesAction.WriteAction {
         SalesClient client = options().createLoggedInClient();
         StoreAndSellerCatalog catalog = StoreAndSellerCatalog.of(
                 client.fetchStores(), client.session().isManager() ? client.fetchSellers() : List.of());
+        ZoneId zone = client.fetchZone();
         SalesFile sales = checkFile(
                 client,
                 catalog,
@@ -175,7 +178,7 @@ public final class ImportCommand extends SalesAction.WriteAction {
                         .applySavedLayout(
                                 file,
                                 new ImportOptions(sheet, encoding, null, store, seller)
-                                        .withZone(client.fetchZone())
+                                        .withZone(zone)
                                         .withAnswers(given),
                                 catalog,
                                 answerOptions.forgetsLayout));
@@ -191,6 +194,7 @@ public final class ImportCommand extends SalesAction.WriteAction {
             return;
         }
         stopIfDuplicatesUnconfirmed(client, sales);
+        stopIfRecordedOnNextDay(zone);
         sendSales(client, sales);
         showBadLines(importer.rejectedLines(), importer.rejectedCount());
         if (importer.wereDetailsOmitted()) {
@@ -361,6 +365,23 @@ public final class ImportCommand extends SalesAction.WriteAction {
                 voided == 0 && rest > 0 && askYesOrNo("import.ask-rest", rest).orElse(false);
         if (!continues) {
             throw failure;
+        }
+    }
+
+    /**
+     * Stops the import if evening sales count as new but resemble sales of the next day, unless the user has already decided
+     * about duplicates. East of UTC the other day is the one before, which every daily import may resemble, so nothing stops.
+     */
+    private void stopIfRecordedOnNextDay(ZoneId zone) throws SalesException {
+        boolean isWest = OffsetDateTime.now(zone).getOffset().getTotalSeconds() < 0;
+        boolean isConfirmed =
+                repeated.again || repeated.all || summary.duplicateFinder().similarCount() > 0;
+        for (FileSummary.Note note : summary.notes()) {
+            if (note.word().equals("other-day") && isWest && !isConfirmed) {
+                throw SalesException.notDone(
+                        SalesException.Kind.OTHER_DAY,
+                        note.arguments().stream().map(String::valueOf).toArray(String[]::new));
+            }
         }
     }
 

@@ -87,6 +87,11 @@ public final class SalesException extends Exception {
          */
         LOOKS_RECORDED,
         /**
+         * Lines look like sales of another day, so that nothing was recorded. Arguments: the number of such lines, the
+         * first of them.
+         */
+        OTHER_DAY,
+        /**
          * A file has sales that were voided earlier, so that nothing was recorded. Arguments: their number, the number
          * of other lines.
          */
