@@ -154,9 +154,9 @@ class FirstExamplesIT {
 
     @Test
     void guard() throws Exception {
+        Duration limit = Duration.ofMinutes(5);
         JdbcGuard guard = JdbcGuard.of("orders");
         guard.prepare(database);
-        Duration limit = Duration.ofMinutes(5);
         builder.whileLeader(lead -> {
             guard.seal(database, lead.token(), limit);
             guard.inTransaction(database, lead.token(), limit, connection -> insert(connection, order));
