@@ -16,6 +16,7 @@ public sealed interface Event<M> {
      *
      * @hidden only the traces of nodes and of the simulator use it
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc accepts @hidden on methods
     static String describeSubject(Event<?> event, String otherwise) {
         if (event instanceof TimerFired<?> timer) {
             return timer.timer();
