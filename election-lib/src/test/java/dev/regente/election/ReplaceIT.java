@@ -116,6 +116,26 @@ class ReplaceIT {
         awaitVoters(List.of(again, secondAgain, third));
     }
 
+    @Test
+    void restartOfAWaitingCopyIsNotReportedAsAClone() throws Exception {
+        Election third = start(3);
+        awaitVoters(List.of(start(1), start(2), third));
+        stop(1);
+        stop(2);
+        copyFirstNode();
+        restoreFirstNode();
+        try (CapturedLog log = new CapturedLog(ElectionDriver.class, "LOG")) {
+            Election waiting = start(1);
+            await(() -> mute(waiting).contains("waits for the records of [n2]"), waiting::explain);
+            stop(1);
+
+            Election again = start(1);
+            await(() -> mute(again).contains("waits for the records of [n2]"), again::explain);
+
+            assertThat(log.lines).noneMatch(line -> line.contains("If a clone of this node is running"));
+        }
+    }
+
     /** The copy is made after the installation, before the cluster forms. So it has no vote, but the node has voted since. */
     @Test
     void copyFromBeforeTheFirstVoteWaitsForAllOthers() throws Exception {
