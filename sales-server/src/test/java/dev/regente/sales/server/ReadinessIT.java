@@ -105,28 +105,33 @@ class ReadinessIT {
     @Test
     void nodeThatGetsNothingFromTheCoordinatorNamesTheLink(@TempDir Path directory) throws Exception {
         try (TestCluster cluster = TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
-            for (int id : List.of(1, 2, 3)) {
-                cluster.awaitReady(id);
-            }
-            // Nodes 1 and 3 look for each other at ports where nobody listens.
-            String[] right = cluster.peers.split(",");
-            String[] wrong = FreePorts.peers(3).split(",");
-            cluster.stop(1);
-            cluster.stop(3);
-            cluster.start(3, String.join(",", wrong[0], right[1], right[2]));
-            await("node 3 serves", () -> cluster.serves(3));
-            cluster.start(1, String.join(",", right[0], right[1], wrong[2]));
-
-            await(
-                    "node 1 names the link",
-                    () -> ready(cluster, 1).body().toString().contains("the link between node 1 and node 3"));
-            await("its status says so", () -> TestCluster.ask(cluster.uri(1, "/api/cluster"), "GET", null, "")
-                    .body()
-                    .path("hearsay")
-                    .asBoolean());
-            cluster.awaitReady(2);
-            cluster.awaitReady(3);
+            checkBrokenLinkIsNamed(cluster);
         }
+    }
+
+    /** Breaks the link between node 1 and the coordinator for good. */
+    static void checkBrokenLinkIsNamed(TestCluster cluster) throws Exception {
+        for (int id : List.of(1, 2, 3)) {
+            cluster.awaitReady(id);
+        }
+        // Nodes 1 and 3 look for each other at ports where nobody listens.
+        String[] right = cluster.peers.split(",");
+        String[] wrong = FreePorts.peers(3).split(",");
+        cluster.stop(1);
+        cluster.stop(3);
+        cluster.start(3, String.join(",", wrong[0], right[1], right[2]));
+        await("node 3 serves", () -> cluster.serves(3));
+        cluster.start(1, String.join(",", right[0], right[1], wrong[2]));
+
+        await(
+                "node 1 names the link",
+                () -> ready(cluster, 1).body().toString().contains("the link between node 1 and node 3"));
+        await("its status says so", () -> TestCluster.ask(cluster.uri(1, "/api/cluster"), "GET", null, "")
+                .body()
+                .path("hearsay")
+                .asBoolean());
+        cluster.awaitReady(2);
+        cluster.awaitReady(3);
     }
 
     @Test

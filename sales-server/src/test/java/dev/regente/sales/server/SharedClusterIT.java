@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
@@ -132,6 +133,15 @@ class SharedClusterIT {
         PROXIES.values().forEach(FaultProxy::heal);
         awaitPrincipal();
         assertThat(get(3, "/api/cluster").get("term").asLong()).isEqualTo(term);
+    }
+
+    @Test
+    void nodeThatGetsNothingFromTheCoordinatorNamesTheLink(@TempDir Path directory) throws Exception {
+        String own = PostgresFixture.url();
+        try (TestCluster broken =
+                TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--store=" + own))) {
+            ReadinessIT.checkBrokenLinkIsNamed(broken);
+        }
     }
 
     /** A cluster that replaced all its machines, or lost their directories, still has everything in the database. */
