@@ -62,6 +62,15 @@ class PagesFailoverIT extends PagesFixture {
         browser.open(cluster.address(3) + "/cluster");
         browser.awaitText("#coordinator-why", "prontos para assumir");
 
+        // ReadinessIT shows that a node with a broken link to the coordinator answers like this.
+        browser.executeScript("const send = fetch; window.fetch = async (url, options) => {"
+                + "const answer = await send(url, options);"
+                + "if (!url.endsWith('/api/cluster')) return answer;"
+                + "const status = await answer.json();"
+                + "return Response.json({ ...status, hearsay: status.self === 1 }) }");
+        browser.awaitText(
+                "#coordinator-why", "O nó 1 não recebe nada do coordenador. Mais uma falha interrompe as vendas.");
+
         cluster.processes().kill(1);
         browser.awaitText("#coordinator-why", "O nó 1 não responde. Mais uma falha interrompe as vendas.");
 

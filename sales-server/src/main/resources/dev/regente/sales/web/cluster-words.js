@@ -20,6 +20,7 @@ addWords({
   'headline.leads.why': ['Only this node records sales; the others are ready to take over.', 'Só ele registra vendas; os outros estão prontos para assumir.'],
   'headline.down': ['Node {0} does not answer.', 'O nó {0} não responde.'],
   'headline.no-vote': ['Node {0} cannot vote.', 'O nó {0} não pode votar.'],
+  'headline.cut-off': ['Node {0} gets nothing from the coordinator.', 'O nó {0} não recebe nada do coordenador.'],
   'headline.last': ['One more failure will stop sales.', 'Mais uma falha interrompe as vendas.'],
   'headline.spare': ['Further failures that the cluster can survive: {0}.', 'Falhas que o cluster ainda suporta: {0}.'],
   'headline.no-spare': ['Any failure will stop sales. It takes three nodes to survive one.', 'Qualquer falha interrompe as vendas. São precisos três nós para suportar uma.'],

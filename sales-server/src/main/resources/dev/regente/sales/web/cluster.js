@@ -16,13 +16,20 @@ import { number, say, onLanguage } from './words.js';
 const opened = Date.now();
 let self = null;
 
+/** Returns the key of the sentence that says why a voter does not count; null if it counts. */
+function whyOut({ silent, view }) {
+  if (silent) return 'headline.down';
+  if (view?.noVote) return 'headline.no-vote';
+  return view?.hearsay ? 'headline.cut-off' : null;
+}
+
 /** Says which voters are out, and how many more failures the cluster survives. */
 function reserve(all) {
   const voters = all.filter((one) => one.role !== 'observer');
-  const out = voters.filter((one) => one.silent || one.view?.noVote);
+  const out = voters.filter(whyOut);
   const spare = voters.length - out.length - (Math.floor(voters.length / 2) + 1);
   if (out.length === 0) return say(spare > 0 ? 'headline.leads.why' : 'headline.no-spare');
-  const causes = out.map((one) => say(one.silent ? 'headline.down' : 'headline.no-vote', one.id));
+  const causes = out.map((one) => say(whyOut(one), one.id));
   return [...causes, spare > 0 ? say('headline.spare', spare) : say('headline.last')].join(' ');
 }
 

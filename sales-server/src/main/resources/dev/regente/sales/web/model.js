@@ -44,7 +44,7 @@ export function updateCluster(cluster) {
   }
   // a node that was removed still answers
   const self = members.get(cluster.self) ?? {};
-  Object.assign(self, { view: { noVote: self.view?.noVote, ...cluster }, silent: false, asked: true, heardAt: Date.now() });
+  Object.assign(self, { view: { noVote: self.view?.noVote, hearsay: self.view?.hearsay, ...cluster }, silent: false, asked: true, heardAt: Date.now() });
   if (self.wish?.gone) self.wish = null;
   for (const line of cluster.explanations ?? []) addEvent(cluster.self, line);
 }
