@@ -75,12 +75,16 @@ class LastingFaultsTest {
         String failure;
         int endedLeaderships;
         int transfers;
+        long lastTransferNanos;
         private int samples;
         int samplesWithoutLeader;
 
         @Override
         public void after(Occurrence occurrence, World world) {
             for (Notice notice : occurrence.notices()) {
+                if (notice instanceof ElectionNotice.HandOffEnded transfer && transfer.done()) {
+                    lastTransferNanos = world.now();
+                }
                 if (notice instanceof ElectionNotice.Revoked revoked
                         && revoked.reason() != ElectionNotice.Reason.RENEWED
                         && world.now() > SETTLED_NANOS) {
@@ -130,13 +134,15 @@ class LastingFaultsTest {
         return measured;
     }
 
-    /** Returns the broken promise, if any. A preferred leader may ask once, and its failure may cost 1.5 s. */
+    /** Returns the broken promise, if any. A preferred leader may ask once, and only that may cost up to 1.5 s. */
     private static Stream<String> check(Cluster cluster, LastingFault fault, int seconds) {
         Measurement measured = run(cluster, fault, seconds);
         boolean isException = fault.isAtLimitOfLease() && cluster.safety().equals("leased");
+        // The election after a failed transfer may reach into the measured time.
+        boolean hasAsked = cluster.prefers() && measured.lastTransferNanos > SETTLED_NANOS - 2 * SECOND;
         boolean isStable = measured.endedLeaderships == measured.transfers
                 && measured.transfers <= (cluster.prefers() ? 1 : 0)
-                && (measured.samplesWithoutLeader <= (cluster.prefers() ? 15 : 0) || !fault.leavesMajority());
+                && (measured.samplesWithoutLeader <= (hasAsked ? 15 : 0) || !fault.leavesMajority());
         return measured.failure.equals("none") && (isException ? measured.percentWithoutLeader() < 25 : isStable)
                 ? Stream.of()
                 : Stream.of(cluster.description() + ", " + fault + ": " + measured.endedLeaderships
