@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Tracks the nodes that are too slow for guarantee L1 in {@code docs/concepts/guarantees.md}, or whose disks fail, and
@@ -23,6 +24,9 @@ import java.util.TreeMap;
 final class NodeHealth implements Checker {
     private static final long LASTING = Long.MAX_VALUE;
     private static final String OUTSIDE = "not a failure; outside the assumptions: ";
+    /** The properties that a preferred leader breaks if it fails to win again and again. */
+    private static final Set<String> STABILITY =
+            Set.of("stable-leader", "undisturbed-lead", "terms-bounded", "leader-changes-bounded");
 
     private record Problem(String reason, boolean isSlow, long untilNanos) {
         Problem endedBy(long nanos) {
@@ -36,6 +40,7 @@ final class NodeHealth implements Checker {
     private final Assumptions assumptions;
     private final long boundNanos;
     private final boolean hasDatabase;
+    private final boolean hasPreferredLeader;
     private final boolean predatesRelease011;
     private final Map<NodeId, Problem> problems = new TreeMap<>();
     private boolean hasSeenFault;
@@ -47,6 +52,7 @@ final class NodeHealth implements Checker {
         this.assumptions = assumptions;
         this.boundNanos = LibrarySettings.agreementBoundNanos(scenario.cluster());
         this.hasDatabase = scenario.cluster().algorithm().equals("database");
+        this.hasPreferredLeader = scenario.cluster().preemption().equals("after-stable");
         this.predatesRelease011 = LibrarySettings.predatesRelease011(scenario.cluster());
     }
 
@@ -89,8 +95,16 @@ final class NodeHealth implements Checker {
                     ? OUTSIDE + harm
                     : null;
         }
+        if (STABILITY.contains(property) && hasPreferredLeader && !hasDatabase && !predatesRelease011) {
+            for (NodeId each : simulation.nodes()) {
+                if (needsSlowVoter(each) && outranksPossibleLeader(each)) {
+                    return OUTSIDE + Assumption.ANSWERS_IN_TIME + ": the preferred leader " + each
+                            + " reaches a majority only with a slow voter";
+                }
+            }
+        }
         boolean isUnhealthyNode = node != null && isUnhealthy(node);
-        boolean hasSlowNode = unhealthy.stream().anyMatch(id -> problems.get(id).isSlow());
+        boolean hasSlowNode = unhealthy.stream().anyMatch(this::isSlow);
         boolean isPromised =
                 switch (property) {
                     case "leader-within-bound" -> hasHealthyQuorum();
@@ -114,8 +128,26 @@ final class NodeHealth implements Checker {
         return problem != null && problem.untilNanos() >= simulation.now() - boundNanos;
     }
 
+    private boolean isSlow(NodeId node) {
+        return isUnhealthy(node) && problems.get(node).isSlow();
+    }
+
+    private boolean isRunning(NodeId node) {
+        return simulation.isUp(node) && !simulation.isPaused(node);
+    }
+
     private boolean isAvailable(NodeId node) {
-        return simulation.isUp(node) && !simulation.isPaused(node) && !isUnhealthy(node);
+        return isRunning(node) && !isUnhealthy(node);
+    }
+
+    /** Returns whether a majority answers the probes of this healthy node, but cannot vote for it in time. */
+    private boolean needsSlowVoter(NodeId node) {
+        return !reachesHealthyQuorum(node)
+                && reachesQuorum(node, id -> isAvailable(id) || (isRunning(id) && isSlow(id)));
+    }
+
+    private boolean outranksPossibleLeader(NodeId node) {
+        return simulation.nodes().stream().anyMatch(other -> other.compareTo(node) < 0 && reachesHealthyQuorum(other));
     }
 
     private boolean hasHealthyQuorum() {
@@ -124,27 +156,29 @@ final class NodeHealth implements Checker {
 
     /** Returns whether the node is healthy, and has links with a healthy majority of the voters or a healthy database. */
     private boolean reachesHealthyQuorum(NodeId node) {
+        return reachesQuorum(node, this::isAvailable);
+    }
+
+    private boolean reachesQuorum(NodeId node, Predicate<NodeId> counts) {
         if (!isAvailable(node)) {
             return false;
         }
         List<NodeId> nodes = simulation.nodes();
         if (hasDatabase) {
             NodeId database = nodes.get(nodes.size() - 1);
-            return !node.equals(database) && reaches(node, database);
+            return !node.equals(database) && counts.test(database) && reaches(node, database);
         }
         List<NodeId> voters = predatesRelease011 ? system.voters(simulation) : system.votersKnownTo(node, simulation);
         List<NodeId> reached = voters.stream()
-                .filter(voter -> reaches(node, voter))
+                .filter(voter -> counts.test(voter) && reaches(node, voter))
                 .filter(voter -> predatesRelease011 || system.hasRegainedVote(voter, simulation))
                 .toList();
         return (predatesRelease011 || reached.contains(node)) && 2 * reached.size() > voters.size();
     }
 
     private boolean reaches(NodeId node, NodeId other) {
-        return isAvailable(other)
-                && (other.equals(node)
-                        || (simulation.connected(node, other)
-                                && !assumptions.isLinkHarmed(node, other, simulation.now())));
+        return other.equals(node)
+                || (simulation.connected(node, other) && !assumptions.isLinkHarmed(node, other, simulation.now()));
     }
 
     private boolean doHealthyNodesAgree() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.protocol.Rule;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Violation;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
@@ -91,6 +92,11 @@ class NodeHealthTest {
             one-leader-at-a-time  | slow-node: all, by: 2s              | true
             """)
     void excuseIsAsNarrowAsTheGuarantee(String property, String fault, boolean isViolation) {
+        assertThat(runWithPlantedViolation(scenario("", "{ at: 1s, " + fault + " }", ""), property))
+                .hasSize(isViolation ? 1 : 0);
+    }
+
+    private static List<Violation> runWithPlantedViolation(Scenario scenario, String property) {
         Checker planted = (occurrence, world) -> {
             if (world.now() > 20_000_000_000L
                     && occurrence.node() != null
@@ -98,11 +104,49 @@ class NodeHealthTest {
                 world.violation(property, occurrence.node(), "planted");
             }
         };
+        return new ScenarioRun(scenario)
+                .run(Choices.seeded(1), List.of(planted))
+                .violations();
+    }
 
-        assertThat(new ScenarioRun(scenario("", "{ at: 1s, " + fault + " }", ""))
-                        .run(Choices.seeded(1), List.of(planted))
-                        .violations())
-                .hasSize(isViolation ? 1 : 0);
+    /** Only the votes of nodes 1 and 4 are left for the preferred node 5, and node 1 cannot store its vote in time. */
+    @ParameterizedTest
+    @ValueSource(strings = {"tokens", "leased"})
+    void preferredLeaderThatNeedsASlowVoterIsAFinding(String safety) {
+        ScenarioRun.Outcome outcome = new ScenarioRun(ScenarioYaml.read("test", """
+                        until: 60s
+                        cluster: { nodes: 5, safety: %s, preemption: { afterStable: 3s } }
+                        faults:
+                          - { at: 1500ms, crash: 5, for: 1s }
+                          - { at: 3s, slow-disk: 1, by: 2s }
+                          - { at: 3s, partition: [[5], [2, 3]] }
+                        """.formatted(safety))).run();
+
+        assertThat(outcome.violations()).isEmpty();
+        assertThat(outcome.findings())
+                .anyMatch(each -> each.property().equals("stable-leader")
+                        && each.detail().contains("n5 reaches a majority only with a slow voter"));
+    }
+
+    /** Node 3, at which the violation is planted, always reaches a healthy majority. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            { afterStable: 1h } | slow-disk: 1, by: 2s | [[5], [2, 4]]    | false
+            sticky              | slow-disk: 1, by: 2s | [[5], [2, 4]]    | true
+            { afterStable: 1h } | fail-disk: 1         | [[5], [2, 4]]    | true
+            { afterStable: 1h } | slow-disk: 5, by: 2s | [[5], [2, 4]]    | true
+            { afterStable: 1h } | slow-disk: 1, by: 2s | [[5], [1, 2, 4]] | true
+            { afterStable: 1h } | slow-disk: 1, by: 2s | [[5], [2]]       | true
+            { afterStable: 1h } | slow-disk: 1, by: 2s | [[2], [4, 5]]    | true
+            """)
+    void slowVoterIsAnExcuseOnlyIfAPreferredLeaderNeedsIt(
+            String preemption, String fault, String partition, boolean isViolation) {
+        Scenario scenario = scenario(
+                "nodes: 5, preemption: " + preemption,
+                "{ at: 1s, " + fault + " }, { at: 1s, partition: " + partition + " }",
+                "");
+
+        assertThat(runWithPlantedViolation(scenario, "stable-leader")).hasSize(isViolation ? 1 : 0);
     }
 
     /** Without the rule, a leader that hears nothing keeps the others from electing a new one. */
