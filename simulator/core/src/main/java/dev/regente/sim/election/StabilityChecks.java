@@ -35,7 +35,8 @@ import java.util.TreeSet;
  * <li>{@code leader-changes-bounded}: the number of leader changes stays below such a limit too.
  * <li>{@code undisturbed-lead} (only at the safety level {@code leased}): once {@code boundNanos} has passed without a
  * disturbance, a leader keeps its leadership. The exceptions are a transfer to the preferred leader (the node with
- * the highest priority, then the highest id) after that node has come back, and a lease whose renewals were all late.
+ * the highest priority, then the highest id) after that node has come back, a new term soon after that transfer,
+ * and a lease whose renewals were all late.
  * </ul>
  *
  * <p>The last three properties are checked only if the network delivers messages in time.
@@ -77,6 +78,8 @@ public final class StabilityChecks implements Checker {
     private long skippedTerms;
     private long changes;
     private NodeId last;
+    /** Until when a renewal may still be part of the election after the last transfer. */
+    private long transferSettledNanos;
 
     /**
      * Creates the checks for one run.
@@ -271,9 +274,13 @@ public final class StabilityChecks implements Checker {
     }
 
     private void checkRevoked(NodeId node, ElectionNotice.Revoked revoked, World world) {
+        if (revoked.reason() == Reason.HANDED_OFF && !disturbances.predatesRelease011) {
+            transferSettledNanos = world.now() + boundNanos;
+        }
         if (timely
                 && leased
                 && revoked.reason() != Reason.HANDED_OFF
+                && !(revoked.reason() == Reason.RENEWED && world.now() < transferSettledNanos)
                 && world.now() - disturbances.lastDisturbanceNanos() > boundNanos
                 && !(revoked.reason() == Reason.QUORUM_LOST
                         && disturbances.lateMessages.mayHaveEndedLease(node, world.now()))) {

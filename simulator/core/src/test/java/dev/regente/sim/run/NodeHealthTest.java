@@ -109,6 +109,21 @@ class NodeHealthTest {
                 .violations();
     }
 
+    /** The disk becomes slow after the last write of node 3. Its late vote for itself makes node 2 renew its term. */
+    @Test
+    void oneFailedReturnOfThePreferredLeaderBreaksNoGuarantee() {
+        ScenarioRun.Outcome outcome = new ScenarioRun(ScenarioYaml.read("test", """
+                        until: 40s
+                        cluster: { safety: leased, preemption: { afterStable: 12s } }
+                        faults:
+                          - { at: 3s, crash: 3, for: 3s }
+                          - { at: 7s, slow-disk: 3, by: 700ms }
+                        """)).run();
+
+        assertThat(outcome.violations()).isEmpty();
+        assertThat(outcome.findings()).isEmpty();
+    }
+
     /** Only the votes of nodes 1 and 4 are left for the preferred node 5, and node 1 cannot store its vote in time. */
     @ParameterizedTest
     @ValueSource(strings = {"tokens", "leased"})
