@@ -20,7 +20,7 @@ import java.util.TreeSet;
  */
 final class AdmissionEvidence implements Checker {
     /** What the present process of a node has heard and written. */
-    private static final class Process {
+    private static final class ProcessRecord {
         final Map<NodeId, Integer> newestBoots = new TreeMap<>();
         /** The disk that each peer knows under this node's id, according to the peer's latest greeting. */
         final Map<NodeId, Long> knownDisks = new TreeMap<>();
@@ -33,7 +33,7 @@ final class AdmissionEvidence implements Checker {
     }
 
     private final List<NodeId> firstVoters;
-    private final Map<NodeId, Process> processes = new TreeMap<>();
+    private final Map<NodeId, ProcessRecord> processes = new TreeMap<>();
     private final Set<NodeId> wiped = new TreeSet<>();
     private final Set<NodeId> restored = new TreeSet<>();
     private final Set<NodeId> entitled = new TreeSet<>();
@@ -57,7 +57,7 @@ final class AdmissionEvidence implements Checker {
                 && ElectionProgram.PART.equals(occurrence.part())
                 && (hasLostDisk(node) || !entitled.contains(node))
                 && world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel) {
-            Process process = processes.computeIfAbsent(node, id -> new Process());
+            ProcessRecord process = processes.computeIfAbsent(node, id -> new ProcessRecord());
             recordEvent(process, occurrence);
             if (process.durableTicket >= process.lastTicket
                     && (kernel.isAdmitted() || isKnownToAll(node, process, world))) {
@@ -66,7 +66,7 @@ final class AdmissionEvidence implements Checker {
         }
     }
 
-    private void recordEvent(Process process, Occurrence occurrence) {
+    private void recordEvent(ProcessRecord process, Occurrence occurrence) {
         occurrence.written().forEach(write -> process.lastTicket = write.ticket());
         if (occurrence.event() instanceof Event.Durable<?> durable) {
             process.hasStarted = true;
@@ -85,7 +85,7 @@ final class AdmissionEvidence implements Checker {
         }
     }
 
-    private boolean isKnownToAll(NodeId node, Process process, World world) {
+    private boolean isKnownToAll(NodeId node, ProcessRecord process, World world) {
         long disk = world.disk(node).identity();
         return process.hasStarted
                 && firstVoters.stream()
@@ -102,7 +102,7 @@ final class AdmissionEvidence implements Checker {
 
     /** Returns whether a voter that has kept its disk has told the node's present process of an earlier disk of that node. */
     boolean hasHeardOfEarlierDisk(NodeId node, World world) {
-        Process process = processes.get(node);
+        ProcessRecord process = processes.get(node);
         long disk = world.disk(node).identity();
         return process != null && process.knownDisks.values().stream().anyMatch(known -> known != disk);
     }
