@@ -10,6 +10,8 @@ import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Checks the liveness property {@code agreed-leader} (guarantee L1 in {@code docs/concepts/guarantees.md}): within a
@@ -30,6 +32,7 @@ final class AgreedLeaderCheck implements Checker {
 
     private final boolean predatesRelease010;
     private final boolean predatesRelease011;
+    private final Map<NodeId, Long> firstDisks = new TreeMap<>();
     private long agreedAfter = -1;
     private boolean decided;
     private boolean wasAgreed;
@@ -60,6 +63,9 @@ final class AgreedLeaderCheck implements Checker {
         boolean agreed = view.agreedLeader(world) != null;
         boolean isNew = agreed && !wasAgreed && !o.isFaultOrRepair();
         wasAgreed = agreed;
+        if (o.kind() == Occurrence.Kind.STARTED || o.kind() == Occurrence.Kind.CRASHED) {
+            firstDisks.putIfAbsent(o.node(), world.disk(o.node()).identity());
+        }
         if (world.now() == agreedAfter && (legacy ? o.kind() == Occurrence.Kind.STARTED : o.isFaultOrRepair())) {
             // The agreement was reached at this very instant, but before its last fault or restart.
             agreedAfter = -1;
@@ -116,7 +122,22 @@ final class AgreedLeaderCheck implements Checker {
                 .filter(node -> world.isUp(node) && !world.isPaused(node))
                 .toList();
         return 2 * countVotes(running, world) > world.nodes().size()
-                && running.stream().allMatch(from -> reachesAll(from, running, world));
+                && running.stream().allMatch(from -> reachesAll(from, running, world))
+                && (predatesRelease011 || !isLeaderIgnoredByNewNodes(running, world));
+    }
+
+    /** A new node that has met a lost disk ignores its successor, even as the leader; {@code docs/library/operations.md} says so. */
+    private boolean isLeaderIgnoredByNewNodes(List<NodeId> running, World world) {
+        NodeId leader = view.leader(world);
+        // A cluster that begins agreed has started before this check.
+        Long firstDisk = leader == null ? null : firstDisks.get(leader);
+        if (firstDisk == null || firstDisk == world.disk(leader).identity()) {
+            return false;
+        }
+        List<NodeId> others = running.stream()
+                .filter(node -> !leader.equals(view.follows(node)))
+                .toList();
+        return !others.isEmpty() && others.stream().noneMatch(node -> system.hasRegainedVote(node, world));
     }
 
     /**
