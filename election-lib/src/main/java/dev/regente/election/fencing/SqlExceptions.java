@@ -33,9 +33,7 @@ final class SqlExceptions {
             if (Arrays.equals(types, new Class<?>[] {String.class, String.class, int.class})) {
                 return withCause(constructor.newInstance(message, e.getSQLState(), e.getErrorCode()), e);
             }
-            if (types.length == 2
-                    && types[0] == String.class
-                    && types[1].isEnum()) {
+            if (types.length == 2 && types[0] == String.class && types[1].isEnum()) {
                 // PostgreSQL's driver takes the SQL state as a constant of its own.
                 for (Object state : types[1].getEnumConstants()) {
                     SQLException copy = withCause(constructor.newInstance(message, state), e);

@@ -74,11 +74,12 @@ public record CounterexampleFile(
         if (format == NEWEST) {
             return written;
         }
-        String release = switch (format) {
-            case 4 -> LibrarySettings.LEGACY_0_10;
-            case 3 -> LibrarySettings.LEGACY_0_9;
-            default -> LibrarySettings.LEGACY_0_8;
-        };
+        String release =
+                switch (format) {
+                    case 4 -> LibrarySettings.LEGACY_0_10;
+                    case 3 -> LibrarySettings.LEGACY_0_9;
+                    default -> LibrarySettings.LEGACY_0_8;
+                };
         Scenario.Cluster cluster = written.cluster().withSetting(release, "true");
         return written.with(format == 1 ? cluster.withStagger(false) : cluster);
     }
