@@ -45,6 +45,7 @@ class FormerFailuresTest {
     @ParameterizedTest
     @ValueSource(
             longs = {
+                187647694, // four preferred nodes return one after the other
                 289891097, // a new node has met the lost disk of the leader, and ignores its successor
                 700032660, // a lost disk and a late starter form a cluster
                 700040251, // a vote for a successor that has never stored the term

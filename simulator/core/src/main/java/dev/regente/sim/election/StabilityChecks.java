@@ -74,6 +74,10 @@ public final class StabilityChecks implements Checker {
     private final Limit leaders =
             new Limit(PropertyType.LEADER_CHANGES_BOUNDED, CHANGES_AT_REST, CHANGES_PER_DISTURBANCE);
 
+    /** For each node, when it last became the leader by a transfer. */
+    private final Map<NodeId, Long> returnedNanos = new TreeMap<>();
+
+    private NodeId successor;
     private long highestTerm;
     private long skippedTerms;
     private long changes;
@@ -143,11 +147,25 @@ public final class StabilityChecks implements Checker {
             if (notice instanceof ElectionNotice.Elected && !node.equals(last)) {
                 last = node;
                 changes++;
-                leaders.checkIncrease(changes, node, isRivalInSameElection(node, world), world);
+                boolean isExpected = isFirstReturn(node, world) || isRivalInSameElection(node, world);
+                leaders.checkIncrease(changes, node, isExpected, world);
             } else if (notice instanceof ElectionNotice.Revoked revoked) {
                 checkRevoked(node, revoked, world);
             }
+            if (notice instanceof ElectionNotice.HandOffEnded transfer && transfer.done()) {
+                successor = transfer.target();
+            }
         }
+    }
+
+    /** Each preferred node may get the leadership once after the last disturbance, one after the other (guarantee L2). */
+    private boolean isFirstReturn(NodeId elected, World world) {
+        if (!elected.equals(successor)) {
+            return false;
+        }
+        successor = null;
+        Long before = returnedNanos.put(elected, world.now());
+        return before == null || before <= disturbances.calmSinceNanos();
     }
 
     /**
@@ -191,8 +209,8 @@ public final class StabilityChecks implements Checker {
             this.perDisturbance = perDisturbance;
         }
 
-        /** @param isRival whether the increase counts only in the whole run */
-        void checkIncrease(long value, NodeId node, boolean isRival, World world) {
+        /** @param isExpected whether the increase counts only in the whole run */
+        void checkIncrease(long value, NodeId node, boolean isExpected, World world) {
             if (!timely) {
                 return;
             }
@@ -208,7 +226,7 @@ public final class StabilityChecks implements Checker {
                         property,
                         node,
                         value + " after " + disturbances.disturbanceCount() + " disturbances, at most " + most);
-            } else if (!disturbances.predatesRelease011 && !isRival) {
+            } else if (!disturbances.predatesRelease011 && !isExpected) {
                 checkSinceCalm(node, world);
             }
         }
