@@ -115,7 +115,7 @@ class DirectoryStatesIT {
         stop(2);
         stop(3);
         start(1, peers, data(1));
-        awaitHealth(1, "detail");
+        awaitHealth(1, "no coordinator is known");
         stop(1);
         Files.move(data(1), root.resolve("copying"));
     }
