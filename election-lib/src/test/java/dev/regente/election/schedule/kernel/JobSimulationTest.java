@@ -99,6 +99,18 @@ class JobSimulationTest {
         assertThat(run(setup, Set.of(), seed, true)).isNull();
     }
 
+    /**
+     * A known failure, which {@code docs/limits.md} lists. Two elections have the same token, and one leader has lost the
+     * run lock unawares. The other leader undoes its claim, mistaking it for an own one that got no reply. To tell the two
+     * apart, a claim would have to name its process, which changes the stored row.
+     */
+    @Test
+    void slotCanBeginTwiceWhileTheJobMovesIntoAGroup() {
+        Setup setup = new Setup(Mode.PLAIN, false, 100, 2, true, List.of());
+
+        assertThat(run(setup, Set.of(), 957_980_302, true)).startsWith("a slot begins twice");
+    }
+
     /** {@link JobSearchTest} finds the rare case of the remaining rule. */
     @ParameterizedTest
     @CsvSource({
