@@ -183,6 +183,11 @@ class ElectionDriver implements KernelSetup.Listener {
         loop.runOnLoop(this::checkForLeftOverTask);
     }
 
+    /** Keeps this node from being elected before it leaves. A leader goes on leading. Thread-safe. */
+    void withdrawCandidacy() {
+        loop.runOnLoop(objections::setLeaving);
+    }
+
     /** Releases the leadership, and stops the kernel and the eligibility checks. Called on the event loop. */
     void leaveElection() {
         ask(new ElectionAsk.Close());

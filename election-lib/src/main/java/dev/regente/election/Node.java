@@ -329,6 +329,12 @@ abstract class Node implements Generation.Owner {
         try {
             // The event loop must go on renewing the lease, so it cannot wait.
             if (!isOnLoop() && pauses.values().stream().anyMatch(WorkPause::mayBlock)) {
+                // If this node were elected while it waits for a job, no node would run the task or the other jobs.
+                for (LocalElection each : leaving) {
+                    if (!each.state.jobs.findAwaited().isEmpty()) {
+                        each.requireDriver().withdrawCandidacy();
+                    }
+                }
                 awaitWork(pauses);
             }
             leave.run();

@@ -67,7 +67,8 @@ final class WorkPause {
         if (!unfinished.isEmpty()) {
             LOG.warn(
                     "The jobs {} are still running, but the wait for them is over, so {}. If the process exits, their runs"
-                            + " count as interrupted. To wait longer, give whileLeader a longer limit",
+                            + " count as interrupted. To wait longer, give whileLeader a longer limit. If a job ends only with the"
+                            + " leadership, stop it before close(), or call its awaitedElsewhere()",
                     unfinished,
                     Ending.LEAVE.outcomeAtLimit);
         }

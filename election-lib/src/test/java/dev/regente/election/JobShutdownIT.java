@@ -167,6 +167,26 @@ class JobShutdownIT {
     }
 
     @Test
+    void nodeThatWaitsForAJobIsNoCandidateUntilItsNextStart() throws Exception {
+        start(builder());
+        var unused = beginRun(createBlockingJob());
+        long token = election.lead().orElseThrow().token();
+        Thread stopper = new Thread(election::stop);
+        stopper.start();
+        await(() -> Arrays.toString(stopper.getStackTrace()).contains("RunningJobs.awaitEnd"));
+        election.stepDown(Duration.ofMillis(1));
+        await(() -> election.lead()
+                .map(lead -> lead.token() > token)
+                .orElseGet(() -> election.explain().toString().contains("shutting down")));
+        assertThat(election.isLeader()).isFalse();
+
+        mayEnd.release();
+        await(() -> !stopper.isAlive());
+        election.start();
+        await(election::isLeader);
+    }
+
+    @Test
     void jobThatAFrameworkAwaitsIsNotAwaitedAgain() throws Exception {
         start(builder());
         CompletableFuture<Void> run = beginRun(createBlockingJob().awaitedElsewhere());

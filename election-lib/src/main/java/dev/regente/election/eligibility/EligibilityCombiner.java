@@ -17,6 +17,7 @@ public final class EligibilityCombiner {
     private final Runnable listener = this::onCheckResultChanged;
     private ElectionAsk.Eligible requested = new ElectionAsk.Eligible(true, "");
     private boolean hasLeftOverTask;
+    private boolean isLeaving;
 
     /**
      * Creates an instance that has no objections yet.
@@ -69,6 +70,12 @@ public final class EligibilityCombiner {
         }
     }
 
+    /** Records that this node is about to leave the election. The combiner of a later start does not inherit this. */
+    public void setLeaving() {
+        isLeaving = true;
+        election.accept(combineObjections());
+    }
+
     private void onCheckResultChanged() {
         election.accept(combineObjections());
         stepDownIfObjected();
@@ -97,6 +104,9 @@ public final class EligibilityCombiner {
 
     private ElectionAsk.Eligible combineObjections() {
         List<String> reasons = new ArrayList<>();
+        if (isLeaving) {
+            reasons.add("it is shutting down, and waits for a running job");
+        }
         if (hasLeftOverTask) {
             reasons.add("the whileLeader task of an earlier leadership has not returned");
         }
