@@ -196,7 +196,8 @@ public final class DuplicateFinder {
             return;
         }
         ShiftedLines shifted = maxShiftDays == 0 ? new ShiftedLines() : separateShiftedLines(file);
-        matchShiftedLines(shifted, matchUnshiftedLines());
+        boolean isEast = today.atStartOfDay(file.zone()).getOffset().getTotalSeconds() > 0;
+        matchShiftedLines(shifted, matchUnshiftedLines(), isEast);
     }
 
     /** Leaves in {@link #similar} the sales that lines without other dates take, and returns the remaining ones. */
@@ -250,6 +251,9 @@ public final class DuplicateFinder {
                 int own = all[dates.indexOf(row.date())];
                 if (Arrays.stream(all).anyMatch(each -> similar.get(each) > 0)) {
                     lines.add(row, dates, own, content == own ? new int[] {own} : all);
+                    if (similar.get(own) == 0) {
+                        lines.markMissingOnOwnDay(row);
+                    }
                 }
             }
         });
@@ -265,8 +269,11 @@ public final class DuplicateFinder {
      * recorded the line there. It only causes a note if the rest of the file {@linkplain ShiftedLines#areOnNewDays shows no
      * overlap} on these days, with one exception: if this file was imported before and nothing else of it is missing, an
      * earlier release has left the line out as a duplicate, and repeating the import must not record it.
+     *
+     * @param isEast whether the shop is east of UTC. The other day is then the one before, whose sales every export
+     *     of the last few days may resemble. So it counts only if the file shows a misdated sale.
      */
-    private void matchShiftedLines(ShiftedLines lines, TextCounters unclaimed) {
+    private void matchShiftedLines(ShiftedLines lines, TextCounters unclaimed, boolean isEast) {
         int count = unrecordedLines.cardinality();
         BitSet onOwnDay = lines.claimSales(unclaimed, (dates, line) -> false);
         // Voided lines match on another day only if all of them seem to have been recorded again.
@@ -277,9 +284,11 @@ public final class DuplicateFinder {
         boolean wereLeftOut = wasImported
                 && sameCount + similarCount + voidedCount + count >= lineCount
                 && unrecordedLines.stream().allMatch(line -> voidedLines.get(line) || onAnyDay.get(line));
+        boolean mayBeMisdated = !isEast || lines.hasMisdatedSale();
         BitSet leftOut = wereLeftOut
                 ? onAnyDay
-                : lines.claimSales(unclaimed, mayChangeDay.and((dates, line) -> !lines.areOnNewDays(dates)));
+                : lines.claimSales(
+                        unclaimed, mayChangeDay.and((dates, line) -> mayBeMisdated && !lines.areOnNewDays(dates)));
         similarLines.or(leftOut.cardinality() > onOwnDay.cardinality() ? leftOut : onOwnDay);
         similarCount += similarLines.cardinality();
         voidedLines.andNot(similarLines);

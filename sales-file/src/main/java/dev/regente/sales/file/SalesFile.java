@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -116,6 +117,11 @@ public final class SalesFile {
         this.catalog = catalog;
         isAmountGiven = file.columns().isAssignedByUser(SaleField.AMOUNT);
         unclearAmount = file.columns().headerError().orElse(null);
+    }
+
+    /** Returns the time zone of the shop. */
+    ZoneId zone() {
+        return options.zone();
     }
 
     private OptionPreview preview() {

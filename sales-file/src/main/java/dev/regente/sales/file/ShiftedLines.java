@@ -6,8 +6,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -44,11 +46,27 @@ final class ShiftedLines {
     /** For each store and day that has unshifted lines, whether any of them is similar to a recorded sale. */
     private final Map<String, Boolean> overlaps = new HashMap<>();
 
+    /** Like {@link #overlaps}, but whether all of them are. */
+    private final Map<String, Boolean> fullOverlaps = new HashMap<>();
+
+    /** The stores and days of the shifted lines that are similar only to sales of another day. */
+    private final Set<String> daysThatLackASale = new HashSet<>();
+
     private boolean hasOverlap;
 
     void addUnshifted(SaleRow row, boolean isSimilar) {
         hasOverlap |= isSimilar;
         overlaps.merge(row.store() + row.date(), isSimilar, Boolean::logicalOr);
+        fullOverlaps.merge(row.store() + row.date(), isSimilar, Boolean::logicalAnd);
+    }
+
+    void markMissingOnOwnDay(SaleRow row) {
+        daysThatLackASale.add(row.store() + row.date());
+    }
+
+    /** Returns whether a line is found only on another day, although all unshifted lines of its own day are recorded. */
+    boolean hasMisdatedSale() {
+        return daysThatLackASale.stream().anyMatch(day -> fullOverlaps.getOrDefault(day, false));
     }
 
     /**

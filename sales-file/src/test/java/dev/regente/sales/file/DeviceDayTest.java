@@ -138,6 +138,43 @@ class DeviceDayTest {
         assertThat(servers.dates()).containsExactly("2025-07-11", "2025-07-14", "2025-07-13", "2025-07-13");
     }
 
+    /** The days of an export begin at midnight in the zone {@code cut}. */
+    @ParameterizedTest
+    @CsvSource({
+        "America/Sao_Paulo, America/Sao_Paulo",
+        "America/Sao_Paulo, UTC",
+        "Europe/Berlin, Europe/Berlin",
+        "Europe/Berlin, UTC",
+        "Australia/Sydney, Australia/Sydney",
+        "Australia/Sydney, UTC"
+    })
+    void dailyExportsOfTheLastTwoDaysRecordEachSaleOnce(ZoneId zone, ZoneId cut) throws IOException {
+        LocalDateTime start = LocalDateTime.ofInstant(
+                LocalDateTime.parse("2025-07-13T00:30").atZone(cut).toInstant(), ZoneOffset.UTC);
+        for (int prices : List.of(1, 3, 8, 200)) {
+            Random random = new Random(prices);
+            List<Line> hours = Stream.iterate(start, time -> time.plusHours(1))
+                    .limit(5 * 24)
+                    .map(time -> new Line("", time, 5 + random.nextInt(prices)))
+                    .toList();
+            ImportedSales shop = new ImportedSales();
+            for (int end = 48; end <= hours.size(); end += 24) {
+                shop.importFile(Form.TEXT, hours.subList(end - 48, end), zone, zone);
+                assertThat(shop.dates()).as("%d prices", prices).hasSize(end);
+            }
+        }
+    }
+
+    @Test
+    void morningsThatAnEarlierReleaseMisdatedAreNotDoubledEastOfUtc() throws IOException {
+        ZoneId sydney = ZoneId.of("Australia/Sydney");
+        List<Line> days = pricedByTime("12T22:00 13T04:00 13T22:00 14T04:00 14T22:00 15T04:00");
+        servers.importFile(Form.TIME_COLUMN, days.subList(0, 4), ZoneOffset.UTC, ZoneOffset.UTC);
+
+        assertThat(servers.importFile(Form.TIME_COLUMN, days, sydney, sydney)).containsExactly("other-day-left-out");
+        assertThat(servers.dates()).hasSize(6);
+    }
+
     @Test
     void interruptedImportRecordsAllOfTheRest() throws IOException {
         List<Line> monday = tickets("12T17:00", "13T18:00", "14T00:30");
