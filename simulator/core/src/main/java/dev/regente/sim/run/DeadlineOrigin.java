@@ -7,10 +7,11 @@ import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -50,7 +51,10 @@ final class DeadlineOrigin {
     private final boolean countsAsPlanned;
 
     private final List<Period> periods = new ArrayList<>();
-    private final Set<Long> candidates = new LinkedHashSet<>(List.of(0L));
+    private final NavigableSet<Long> candidates = new TreeSet<>(List.of(0L));
+    /** The latest planned end of the periods that may count so far. */
+    private long horizonNanos;
+
     private int healCount;
     private long lastHealNanos;
 
@@ -66,18 +70,24 @@ final class DeadlineOrigin {
         Period period = new Period(beginNanos, endNanos, description);
         periods.add(period);
         candidates.add(endNanos);
+        if (countsAsPlanned) {
+            horizonNanos = Math.max(horizonNanos, endNanos);
+            candidates.headSet(horizonNanos).clear();
+        }
         return period;
     }
 
     /** Lets a period count if {@code effect} hits something. */
     void recordEffect(Period period, FaultEffect effect) {
         period.effect = effect;
+        horizonNanos = Math.max(horizonNanos, period.endNanos);
     }
 
     /** Applies the fault of a period by calling {@code action}, and notes what can end it early. */
     FaultEffect apply(Period period, Fault fault, Supplier<FaultEffect> action) {
         List<ProcessState> before =
                 simulation.nodes().stream().map(this::stateOf).toList();
+        horizonNanos = Math.max(horizonNanos, period.endNanos);
         FaultEffect effect = action.get();
         List<ProcessState> changed = before.stream()
                 .filter(state -> !isCurrent(state))
@@ -85,6 +95,9 @@ final class DeadlineOrigin {
                 .toList();
         // The restore of an empty disk is listed as missed, but it restarts its node.
         period.effect = changed.isEmpty() ? effect : FaultEffect.HIT;
+        if (period.effect.equals(FaultEffect.HIT)) {
+            candidates.headSet(period.beginNanos).clear();
+        }
         if (fault instanceof Fault.Crash || fault instanceof Fault.Pause || fault instanceof Fault.Suspend) {
             period.isInForce = () -> changed.stream().anyMatch(this::isCurrent);
         } else if (fault instanceof Fault.Cut || fault instanceof Fault.Partition) {
@@ -151,9 +164,13 @@ final class DeadlineOrigin {
                 .reduce((last, next) -> next.endNanos >= last.endNanos ? next : last);
     }
 
-    /** Returns the moments that may turn out to be the origin. None is added after its time has passed. */
+    /**
+     * Returns the moments that may turn out to be the origin. None is added after its time has passed. Each costs time at
+     * every event, so those before a fault that has hit are left out, and so are all but the next of the faults to come.
+     */
     Set<Long> candidates() {
-        return candidates;
+        Long next = candidates.higher(Math.max(horizonNanos, simulation.now()));
+        return next == null ? candidates : candidates.headSet(next, true);
     }
 
     /** Returns whether faults begin or end at the given moment, and none of them has hit anything so far. */
