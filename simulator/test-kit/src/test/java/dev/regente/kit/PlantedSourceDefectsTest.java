@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The checks notice defects that lie too deep in the kernel for {@link PlantedDefect}; those of release 0.10 did not. */
+/** The checks notice defects that lie too deep in the kernel for {@link PlantedDefect}. */
 @Tag("slow")
 class PlantedSourceDefectsTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -68,8 +69,25 @@ class PlantedSourceDefectsTest {
 
     @ParameterizedTest
     @FieldSource("DEFECTS")
+    void defectThatRelease010MissedIsCaught(Defect defect) throws Exception {
+        assertCaught(defect, "none");
+    }
+
+    @Test
+    void oneFailedDiskDoesNotExcuseAMajorityThatFoundsNoCluster() throws Exception {
+        Defect defect = new Defect(
+                "Admission",
+                "(canFormCluster || knownToAll)",
+                "knownToAll",
+                "nodes: 3",
+                "{ at: 0s, fail-disk: 1 }",
+                "agreed-leader");
+
+        assertCaught(defect, "agreed-leader");
+    }
+
     @SuppressWarnings("unchecked") // the class is a Runner
-    void defectIsCaught(Defect defect) throws Exception {
+    private void assertCaught(Defect defect, String failureInRelease010) throws Exception {
         String yaml = "{ until: 20s, cluster: { %s, settings: { legacy-0-10: %%s } }, faults: [%s] }"
                 .formatted(defect.cluster(), defect.faults());
         assertThat(new Runner().apply(yaml.formatted(false))).isEqualTo("none");
@@ -79,7 +97,7 @@ class PlantedSourceDefectsTest {
                     loader.loadClass(Runner.class.getName()).getConstructor().newInstance();
 
             assertThat(defective.apply(yaml.formatted(false))).containsPattern("^" + defect.property());
-            assertThat(defective.apply(yaml.formatted(true))).isEqualTo("none");
+            assertThat(defective.apply(yaml.formatted(true))).startsWith(failureInRelease010);
         }
     }
 

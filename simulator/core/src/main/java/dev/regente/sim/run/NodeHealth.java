@@ -108,7 +108,7 @@ final class NodeHealth implements Checker {
         boolean isPromised =
                 switch (property) {
                     case "leader-within-bound" -> hasHealthyQuorum();
-                    case "agreed-leader" -> hasHealthyQuorum() && !doHealthyNodesAgree();
+                    case "agreed-leader" -> (hasHealthyQuorum() || canFoundCluster()) && !doHealthyNodesAgree();
                     case "followed-within-bound", "no-votes-when-cut-off", "warned-before-loss" -> !isUnhealthyNode;
                     case "undisturbed-lead", "stable-leader" -> node == null || reachesHealthyQuorum(node);
                     case "terms-bounded", "leader-changes-bounded" ->
@@ -152,6 +152,15 @@ final class NodeHealth implements Checker {
 
     private boolean hasHealthyQuorum() {
         return simulation.nodes().stream().anyMatch(this::reachesHealthyQuorum);
+    }
+
+    /** Before the cluster is founded no node has a vote, so a healthy majority counts without votes. */
+    private boolean canFoundCluster() {
+        List<NodeId> nodes = simulation.nodes();
+        return !predatesRelease011
+                && assumptions.holds(Assumption.NO_DISK_LOSS)
+                && nodes.stream().filter(simulation::isUp).noneMatch(node -> system.hasRegainedVote(node, simulation))
+                && 2 * nodes.stream().filter(this::isAvailable).count() > nodes.size();
     }
 
     /** Returns whether the node is healthy, and has links with a healthy majority of the voters or a healthy database. */
