@@ -19,12 +19,14 @@ import java.util.TreeSet;
  *
  * @param line the line of the table; 0 for a check that the table does not list for this kind
  * @param isIdle whether the run passes with a line that did nothing
+ * @param isExcused whether the run passes, but leaves the assumptions of a guarantee
  */
 record VerdictRow(
         int line,
         String expectation,
         Verdict verdict,
         boolean isIdle,
+        boolean isExcused,
         String kind,
         String search,
         List<String> changes) {
@@ -78,18 +80,19 @@ record VerdictRow(
                 continue;
             }
             boolean isIdle = cells[0].equals("idle");
-            Verdict verdict = isIdle ? Verdict.PASSES : Verdict.valueOf(cells[0].toUpperCase(Locale.ROOT));
+            boolean isExcused = cells[0].equals("excused");
+            Verdict verdict = isIdle || isExcused ? Verdict.PASSES : Verdict.valueOf(cells[0].toUpperCase(Locale.ROOT));
             List<String> changes = cells[3].isEmpty()
                     ? List.of()
                     : List.of(cells[3].replace("settings.", "cluster.settings.").split("; "));
             for (String kind : cells[1].replace("own", "java process").split(" ", -1)) {
-                rows.add(new VerdictRow(i + 1, expectation, verdict, isIdle, kind, cells[2], changes));
+                rows.add(new VerdictRow(i + 1, expectation, verdict, isIdle, isExcused, kind, cells[2], changes));
             }
         }
         for (String check : listChecks()) {
             for (String kind : new TreeSet<>(KINDS.keySet())) {
                 if (rows.stream().noneMatch(row -> row.expectation.equals(check) && row.kind.equals(kind))) {
-                    rows.add(new VerdictRow(0, check, Verdict.REFUSED, false, kind, "unchecked", List.of()));
+                    rows.add(new VerdictRow(0, check, Verdict.REFUSED, false, false, kind, "unchecked", List.of()));
                 }
             }
         }

@@ -38,8 +38,6 @@ import picocli.CommandLine;
 
 /** Gives each row of the table to each command and test API that accepts its kind of kernel. */
 class VerdictTableIT {
-    private static final String EXCUSED = " (outside the assumptions: ";
-
     private static final CommandLine SIM = SimCommand.createCommandLine();
 
     private static KernelProgramRegistry programs;
@@ -84,8 +82,7 @@ class VerdictTableIT {
         assertThat(output)
                 .contains(
                         switch (row.verdict()) {
-                            case PASSES ->
-                                row.isIdle() || output.contains(EXCUSED) ? "what was checked held" : "all held";
+                            case PASSES -> row.isIdle() || row.isExcused() ? "what was checked held" : "all held";
                             case FAILS -> "NOT AS EXPECTED: ";
                             case REFUSED -> " cannot be checked: ";
                         });
