@@ -10,6 +10,7 @@ import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -196,8 +197,7 @@ public final class DuplicateFinder {
             return;
         }
         ShiftedLines shifted = maxShiftDays == 0 ? new ShiftedLines() : separateShiftedLines(file);
-        boolean isEast = today.atStartOfDay(file.zone()).getOffset().getTotalSeconds() > 0;
-        matchShiftedLines(shifted, matchUnshiftedLines(), isEast);
+        matchShiftedLines(shifted, matchUnshiftedLines(), file.zone());
     }
 
     /** Leaves in {@link #similar} the sales that lines without other dates take, and returns the remaining ones. */
@@ -249,11 +249,10 @@ public final class DuplicateFinder {
                 unrecordedLines.set(row.line());
                 voidedLines.set(row.line(), isKnown);
                 int own = all[dates.indexOf(row.date())];
-                if (Arrays.stream(all).anyMatch(each -> similar.get(each) > 0)) {
+                boolean isSimilar = Arrays.stream(all).anyMatch(each -> similar.get(each) > 0);
+                lines.countShifted(row, isSimilar && similar.get(own) == 0);
+                if (isSimilar) {
                     lines.add(row, dates, own, content == own ? new int[] {own} : all);
-                    if (similar.get(own) == 0) {
-                        lines.markMissingOnOwnDay(row);
-                    }
                 }
             }
         });
@@ -270,10 +269,10 @@ public final class DuplicateFinder {
      * overlap} on these days, with one exception: if this file was imported before and nothing else of it is missing, an
      * earlier release has left the line out as a duplicate, and repeating the import must not record it.
      *
-     * @param isEast whether the shop is east of UTC. The other day is then the one before, whose sales every export
-     *     of the last few days may resemble. So it counts only if the file shows a misdated sale.
+     * @param zone the shop's time zone. East of UTC, the other day is the one before, whose sales every export
+     *     of the last few days may resemble. So it counts only if the file shows a misdated day.
      */
-    private void matchShiftedLines(ShiftedLines lines, TextCounters unclaimed, boolean isEast) {
+    private void matchShiftedLines(ShiftedLines lines, TextCounters unclaimed, ZoneId zone) {
         int count = unrecordedLines.cardinality();
         BitSet onOwnDay = lines.claimSales(unclaimed, (dates, line) -> false);
         // Voided lines match on another day only if all of them seem to have been recorded again.
@@ -284,11 +283,15 @@ public final class DuplicateFinder {
         boolean wereLeftOut = wasImported
                 && sameCount + similarCount + voidedCount + count >= lineCount
                 && unrecordedLines.stream().allMatch(line -> voidedLines.get(line) || onAnyDay.get(line));
-        boolean mayBeMisdated = !isEast || lines.hasMisdatedSale();
-        BitSet leftOut = wereLeftOut
-                ? onAnyDay
-                : lines.claimSales(
-                        unclaimed, mayChangeDay.and((dates, line) -> mayBeMisdated && !lines.areOnNewDays(dates)));
+        boolean hasMisdatedDay = lines.hasMisdatedDay();
+        BiPredicate<ShiftedLines.Dates, Integer> mayBeMisdated = (dates, line) -> !lines.areOnNewDays(dates)
+                && (hasMisdatedDay
+                        || days.apply(dates.own())
+                                        .atStartOfDay(zone)
+                                        .getOffset()
+                                        .getTotalSeconds()
+                                <= 0);
+        BitSet leftOut = wereLeftOut ? onAnyDay : lines.claimSales(unclaimed, mayChangeDay.and(mayBeMisdated));
         similarLines.or(leftOut.cardinality() > onOwnDay.cardinality() ? leftOut : onOwnDay);
         similarCount += similarLines.cardinality();
         voidedLines.andNot(similarLines);

@@ -6,10 +6,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -49,8 +47,8 @@ final class ShiftedLines {
     /** Like {@link #overlaps}, but whether all of them are. */
     private final Map<String, Boolean> fullOverlaps = new HashMap<>();
 
-    /** The stores and days of the shifted lines that are similar only to sales of another day. */
-    private final Set<String> daysThatLackASale = new HashSet<>();
+    /** For each store and day, the shifted lines that are similar only to sales of another day, minus the other ones. */
+    private final Map<String, Integer> misdatedMargins = new HashMap<>();
 
     private boolean hasOverlap;
 
@@ -60,13 +58,14 @@ final class ShiftedLines {
         fullOverlaps.merge(row.store() + row.date(), isSimilar, Boolean::logicalAnd);
     }
 
-    void markMissingOnOwnDay(SaleRow row) {
-        daysThatLackASale.add(row.store() + row.date());
+    void countShifted(SaleRow row, boolean isOnlyOnOtherDay) {
+        misdatedMargins.merge(row.store() + row.date(), isOnlyOnOtherDay ? 1 : -1, Integer::sum);
     }
 
-    /** Returns whether a line is found only on another day, although all unshifted lines of its own day are recorded. */
-    boolean hasMisdatedSale() {
-        return daysThatLackASale.stream().anyMatch(day -> fullOverlaps.getOrDefault(day, false));
+    /** Returns whether some day has all of its unshifted lines recorded, and most shifted ones only on another day. */
+    boolean hasMisdatedDay() {
+        return misdatedMargins.entrySet().stream()
+                .anyMatch(day -> day.getValue() > 0 && fullOverlaps.getOrDefault(day.getKey(), false));
     }
 
     /**

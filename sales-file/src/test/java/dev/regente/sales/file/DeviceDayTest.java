@@ -166,6 +166,22 @@ class DeviceDayTest {
     }
 
     @Test
+    void oneLateMorningSaleDoesNotMakeItsDayCountAsMisdated() throws IOException {
+        ZoneId sydney = ZoneId.of("Australia/Sydney");
+        Line dear = new Line("", LocalDateTime.parse("2025-07-13T04:00"), 99);
+        Line late = new Line("", LocalDateTime.parse("2025-07-13T21:00"), 99);
+        List<Line> first = Stream.concat(Stream.of(dear), tickets("13T05:00", "13T22:00", "14T04:00").stream())
+                .toList();
+        List<Line> second = Stream.concat(Stream.of(late), tickets("13T22:00", "14T04:00", "14T22:00").stream())
+                .toList();
+
+        servers.importFile(Form.TEXT, first, sydney, sydney);
+        servers.importFile(Form.TEXT, second, sydney, sydney);
+
+        assertThat(servers.dates()).hasSize(6);
+    }
+
+    @Test
     void morningsThatAnEarlierReleaseMisdatedAreNotDoubledEastOfUtc() throws IOException {
         ZoneId sydney = ZoneId.of("Australia/Sydney");
         List<Line> days = pricedByTime("12T22:00 13T04:00 13T22:00 14T04:00 14T22:00 15T04:00");
