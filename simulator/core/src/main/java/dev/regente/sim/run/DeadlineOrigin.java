@@ -52,7 +52,9 @@ final class DeadlineOrigin {
 
     private final List<Period> periods = new ArrayList<>();
     private final NavigableSet<Long> candidates = new TreeSet<>(List.of(0L));
-    /** The latest planned end of the periods that may count so far. */
+    /** The planned ends after {@link #horizonNanos}. Each becomes a candidate when its period begins, or when it is next. */
+    private final NavigableSet<Long> laterEnds = new TreeSet<>();
+
     private long horizonNanos;
 
     private int healCount;
@@ -69,10 +71,9 @@ final class DeadlineOrigin {
     Period plan(long beginNanos, long endNanos, Supplier<String> description) {
         Period period = new Period(beginNanos, endNanos, description);
         periods.add(period);
-        candidates.add(endNanos);
+        (countsAsPlanned || endNanos <= horizonNanos ? candidates : laterEnds).add(endNanos);
         if (countsAsPlanned) {
-            horizonNanos = Math.max(horizonNanos, endNanos);
-            candidates.headSet(horizonNanos).clear();
+            candidates.headSet(candidates.last()).clear();
         }
         return period;
     }
@@ -80,14 +81,14 @@ final class DeadlineOrigin {
     /** Lets a period count if {@code effect} hits something. */
     void recordEffect(Period period, FaultEffect effect) {
         period.effect = effect;
-        horizonNanos = Math.max(horizonNanos, period.endNanos);
+        candidates.add(period.endNanos);
     }
 
     /** Applies the fault of a period by calling {@code action}, and notes what can end it early. */
     FaultEffect apply(Period period, Fault fault, Supplier<FaultEffect> action) {
         List<ProcessState> before =
                 simulation.nodes().stream().map(this::stateOf).toList();
-        horizonNanos = Math.max(horizonNanos, period.endNanos);
+        candidates.add(period.endNanos);
         FaultEffect effect = action.get();
         List<ProcessState> changed = before.stream()
                 .filter(state -> !isCurrent(state))
@@ -169,8 +170,11 @@ final class DeadlineOrigin {
      * every event, so those before a fault that has hit are left out, and so are all but the next of the faults to come.
      */
     Set<Long> candidates() {
-        Long next = candidates.higher(Math.max(horizonNanos, simulation.now()));
-        return next == null ? candidates : candidates.headSet(next, true);
+        while (horizonNanos <= simulation.now() && !laterEnds.isEmpty()) {
+            horizonNanos = laterEnds.pollFirst();
+            candidates.add(horizonNanos);
+        }
+        return candidates;
     }
 
     /** Returns whether faults begin or end at the given moment, and none of them has hit anything so far. */

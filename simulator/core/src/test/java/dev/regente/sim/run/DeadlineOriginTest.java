@@ -3,10 +3,9 @@ package dev.regente.sim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Simulation;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
-import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DeadlineOriginTest {
@@ -14,16 +13,20 @@ class DeadlineOriginTest {
     @Test
     void candidatesDoNotGrowWithTheNumberOfFaults() {
         Scenario scenario = ScenarioYaml.read("test", "{ faults: [{ at: 1s, heal: all }] }");
-        DeadlineOrigin origin =
-                new DeadlineOrigin(scenario, new ScenarioRun(scenario).prepare(Choices.seeded(1)), null);
-        List<DeadlineOrigin.Period> periods = LongStream.range(0, 100)
-                .mapToObj(nanos -> origin.plan(nanos, nanos, () -> ""))
-                .toList();
-
-        for (DeadlineOrigin.Period period : periods.subList(0, 52)) {
-            origin.apply(period, scenario.faults().get(0), () -> FaultEffect.hitIf(period.beginNanos <= 50, "idle"));
+        Simulation simulation = new ScenarioRun(scenario).prepare(Choices.seeded(1));
+        DeadlineOrigin origin = new DeadlineOrigin(scenario, simulation, null);
+        origin.recordEffect(origin.plan(0, 1_000, () -> "a long fault"), FaultEffect.HIT);
+        for (long nanos = 1; nanos < 100; nanos++) {
+            DeadlineOrigin.Period period = origin.plan(nanos, nanos, () -> "a short fault");
+            FaultEffect effect = FaultEffect.hitIf(nanos <= 50, "it hits nothing");
+            simulation.at(nanos, now -> {
+                origin.apply(period, scenario.faults().get(0), () -> effect);
+                assertThat(origin.candidates()).hasSizeLessThan(5);
+            });
         }
 
-        assertThat(origin.candidates()).containsExactly(50L, 51L, 52L);
+        simulation.run(51);
+
+        assertThat(origin.candidates()).containsExactly(50L, 51L, 52L, 1_000L);
     }
 }
