@@ -68,7 +68,7 @@ final class WorkPause {
             LOG.warn(
                     "The jobs {} are still running, but the wait for them is over, so {}. If the process exits, their runs"
                             + " count as interrupted. To wait longer, give whileLeader a longer limit. If a job ends only with the"
-                            + " leadership, stop it before close(), or call its awaitedElsewhere()",
+                            + " leadership, make its run return before close()",
                     unfinished,
                     Ending.LEAVE.outcomeAtLimit);
         }
