@@ -468,6 +468,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     @Override
     public void linkUp(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().add(peer);
+        admission.ignoring.onLinkUp(peer);
         historyCheck.forgetVerdict(peer);
         if (node.isStarted()) {
             messages.sendGreeting(peer);
@@ -482,7 +483,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     @Override
     public void linkDown(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().remove(peer);
-        admission.ignoring.remove(peer);
+        admission.ignoring.onLinkDown(peer);
         historyCheck.forgetVerdict(peer);
         if (peer.equals(follower.leader()) && follower.isFollowing()) {
             roles.suspectLeader("connection-closed");

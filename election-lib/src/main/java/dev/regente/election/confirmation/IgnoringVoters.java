@@ -18,6 +18,8 @@ final class IgnoringVoters {
     private final LocalNode node;
     private final Consumer<NodeId> requestGreeting;
     private final TreeSet<NodeId> peers = new TreeSet<>();
+    /** Those whose connections have closed. A voter that has not noticed the break does not greet again. */
+    private final TreeSet<NodeId> disconnected = new TreeSet<>();
 
     IgnoringVoters(LocalNode node, Consumer<NodeId> requestGreeting) {
         this.node = node;
@@ -43,10 +45,24 @@ final class IgnoringVoters {
 
     void remove(NodeId peer) {
         peers.remove(peer);
+        disconnected.remove(peer);
+    }
+
+    void onLinkDown(NodeId peer) {
+        if (peers.remove(peer)) {
+            disconnected.add(peer);
+        }
+    }
+
+    void onLinkUp(NodeId peer) {
+        if (disconnected.remove(peer)) {
+            add(peer);
+        }
     }
 
     void clear() {
         peers.clear();
+        disconnected.clear();
     }
 
     void askAgain() {
@@ -61,10 +77,15 @@ final class IgnoringVoters {
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
     void saveOrRestoreFields(StateFields state) {
-        if (state.optional("ignoredBy", !peers.isEmpty())) {
-            state.nodes("ignoredBy", peers);
+        saveOrRestoreNodes(state, "ignoredBy", peers);
+        saveOrRestoreNodes(state, "wasIgnoredBy", disconnected);
+    }
+
+    private static void saveOrRestoreNodes(StateFields state, String name, TreeSet<NodeId> nodes) {
+        if (state.optional(name, !nodes.isEmpty())) {
+            state.nodes(name, nodes);
         } else {
-            peers.clear();
+            nodes.clear();
         }
     }
 }

@@ -57,6 +57,17 @@ class ReadyVotersTest {
         assertThat(counts.get(Verdict.NOT_READY)).isGreaterThan(seeds.length / 3);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            ints = {
+                957_979_697, // the greeting arrives before the old connection closes
+                957_980_091, // the ignoring voter was the leader, and has fallen silent
+                957_980_516 // only the ignored node notices that the connection has closed
+            })
+    void ignoredVoterStaysUnready(int seed) {
+        assertThat(runFaults(seed, "").areAllReady()).isFalse();
+    }
+
     @Test
     void checkFindsTheMissedReplacementOfRelease010() {
         String legacy = ", settings: { legacy-0-10: true }";
