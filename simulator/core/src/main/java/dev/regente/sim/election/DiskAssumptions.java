@@ -64,6 +64,8 @@ final class DiskAssumptions implements Checker {
                 && ElectionProgram.PART.equals(occurrence.part())
                 && world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel) {
             if (mayFoundAgain.containsKey(node)) {
+                // The greeting that admits the node is evidence too, but its tracker is called after this checker.
+                disturbances.admissions.after(occurrence, world);
                 checkSecondCluster(node, kernel, world);
             }
             TermRecord record = kernel.termRecord();
