@@ -161,7 +161,7 @@ final class PeerMessages {
         }
     }
 
-    /** Tells a sender that greets with an earlier boot number, or with another disk, why it is ignored. */
+    /** Tells a sender with an earlier boot number, or with another disk, why it is ignored. */
     private void answerIgnoredSender(NodeId from, ElectionMessage message) {
         if (message.body() instanceof Greeting greeting) {
             if (peers.isOfEarlierBoot(from, message)) {
@@ -169,7 +169,19 @@ final class PeerMessages {
             } else if (greeting.asks()) {
                 admission.answerGreeting(from);
             }
+        } else if (peers.isOfEarlierBoot(from, message) && mayHaveMissedNotice(message)) {
+            disks.sendRestoredDiskNotice(from, message.boot());
         }
+    }
+
+    /**
+     * Without {@linkplain PeerProcesses sessions}, a disk that was restored again can be admitted below an earlier boot
+     * number. It greets only once, and the answer may be lost. A refusal gets no answer, or two such nodes would never stop.
+     */
+    private boolean mayHaveMissedNotice(ElectionMessage message) {
+        return message.boot() >= TermRecord.Disk.LEAP
+                && !(message.body() instanceof ReplaceRefused)
+                && !node.settings().has(LegacyBehaviour.REPORTS_LOW_BOOT_NUMBER_ONCE);
     }
 
     // ------------------------------------------------------------------ members

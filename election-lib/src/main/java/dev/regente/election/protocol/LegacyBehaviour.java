@@ -50,7 +50,9 @@ public enum LegacyBehaviour {
     /** A node goes on naming a leader that it knew by hearsay, although nobody else names it, as up to release 0.10. */
     KEEPS_HEARSAY,
     /** An admitted disk takes no notice of the voters that have missed its replacement, as up to release 0.10. */
-    OVERLOOKS_MISSED_REPLACEMENT;
+    OVERLOOKS_MISSED_REPLACEMENT,
+    /** A restored disk hears that its boot number is too low only in answer to a greeting, as up to release 0.10. */
+    REPORTS_LOW_BOOT_NUMBER_ONCE;
 
     /** How release 0.5 nominated, apart from having no {@link Stagger}. */
     public static final Set<LegacyBehaviour> NOMINATION_OF_0_5 = Collections.unmodifiableSet(EnumSet.of(
@@ -68,7 +70,8 @@ public enum LegacyBehaviour {
             ASKS_WITH_SLOW_DISK,
             TRANSFERS_WITHOUT_CONNECTION,
             KEEPS_HEARSAY,
-            OVERLOOKS_MISSED_REPLACEMENT);
+            OVERLOOKS_MISSED_REPLACEMENT,
+            REPORTS_LOW_BOOT_NUMBER_ONCE);
 
     /** Returns the behaviour of a recording, given whether its nodes stagger, and which releases it predates. */
     public static Set<LegacyBehaviour> ofRecording(

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promises of {@link ElectionProperties} hold for each pair of features, in runs in which both really act. */
 @Tag("slow")
@@ -70,6 +71,23 @@ class FeaturePairsTest {
         Run run = check(EnumSet.of(Feature.MEMBER_CHANGE, Feature.LEASE_CHANGE), 733_698_983);
 
         assertThat(run.isExcused()).isFalse();
+    }
+
+    /** Without sessions, a disk is admitted below the boot number of its earlier copy, and the peer's notice is lost. */
+    @Test
+    void diskThatIsRestoredAgainDoesNotStayIgnored() {
+        Run run = check(EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK), 957_987_349);
+
+        assertThat(run.isExcused()).isFalse();
+    }
+
+    /** A node that was never admitted accepts a replacement, and the two found a cluster while the only member is away. */
+    @ParameterizedTest
+    @ValueSource(ints = {957_979_810, 957_980_372})
+    void secondFoundingByAReplacementAndANewNodeIsAStatedException(int seed) {
+        Run run = check(EnumSet.of(Feature.MEMBER_CHANGE, Feature.LOST_DISK), seed);
+
+        assertThat(run.isExcused()).isTrue();
     }
 
     /** In every other run, an operator replaces a lost disk. */

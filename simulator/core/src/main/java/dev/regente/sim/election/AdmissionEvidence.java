@@ -37,7 +37,6 @@ final class AdmissionEvidence implements Checker {
     private final Set<NodeId> wiped = new TreeSet<>();
     private final Set<NodeId> restored = new TreeSet<>();
     private final Set<NodeId> entitled = new TreeSet<>();
-    private boolean hasSecondRestore;
 
     AdmissionEvidence(List<NodeId> firstVoters) {
         this.firstVoters = firstVoters;
@@ -53,7 +52,7 @@ final class AdmissionEvidence implements Checker {
             wiped.add(node);
         } else if (occurrence.kind() == Occurrence.Kind.DISK
                 && occurrence.detail().startsWith("disk returns")) {
-            hasSecondRestore |= !restored.add(node);
+            restored.add(node);
         } else if (occurrence.event() != null
                 && ElectionProgram.PART.equals(occurrence.part())
                 && (hasLostDisk(node) || !entitled.contains(node))
@@ -106,11 +105,6 @@ final class AdmissionEvidence implements Checker {
         ProcessRecord process = processes.get(node);
         long disk = world.disk(node).identity();
         return process != null && process.knownDisks.values().stream().anyMatch(known -> known != disk);
-    }
-
-    /** Returns whether the disk of some node was restored more than once. */
-    boolean hasSecondRestore() {
-        return hasSecondRestore;
     }
 
     boolean wasWiped(NodeId node) {

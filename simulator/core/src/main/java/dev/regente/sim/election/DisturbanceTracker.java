@@ -35,7 +35,6 @@ final class DisturbanceTracker implements Checker {
     final boolean predatesRelease011;
 
     final AdmissionEvidence admissions;
-    private final boolean hasSessions;
     private final List<NodeId> firstVoters;
     private final Set<NodeId> slow = new TreeSet<>();
     /** The nodes whose present process has failed to write. */
@@ -58,7 +57,6 @@ final class DisturbanceTracker implements Checker {
     DisturbanceTracker(Scenario scenario) {
         this.legacy = LibrarySettings.predatesRelease010(scenario.cluster());
         this.predatesRelease011 = LibrarySettings.predatesRelease011(scenario.cluster());
-        this.hasSessions = LibrarySettings.isOn(scenario.cluster(), LibrarySettings.SESSIONS);
         this.lateMessages = new LateMessages(scenario);
         this.firstVoters = scenario.firstVoters();
         this.admissions = new AdmissionEvidence(firstVoters);
@@ -160,14 +158,6 @@ final class DisturbanceTracker implements Checker {
     /** Returns whether the scenario has given a disk a reason to skip terms: a loss, a restore or a change of members. */
     boolean maySkipTerms() {
         return !predatesRelease011 && (!hasFixedMembers || firstVoters.stream().anyMatch(admissions::hasLostDisk));
-    }
-
-    /** Returns a sentence to append to a violation of liveness if real nodes might not have it; otherwise empty. */
-    String adviseSessions() {
-        return predatesRelease011 || hasSessions || !admissions.hasSecondRestore()
-                ? ""
-                : ". A disk was restored twice, and can stay ignored without the sessions that TCP provides: set"
-                        + " cluster.settings.sessions to true, or call FaultScenarios.sessions()";
     }
 
     /** Returns the time since which there has been no disturbance, no late message and no harmed one. */

@@ -89,8 +89,7 @@ public final class LeaderWithinBoundCheck implements Checker {
                     PropertyType.LEADER_WITHIN_BOUND.key(),
                     candidate,
                     "there has been no leader for " + boundNanos / 1_000_000 + " ms, although " + candidate
-                            + " can reach a majority of the nodes and could have been elected"
-                            + disturbances.adviseSessions());
+                            + " can reach a majority of the nodes and could have been elected");
         });
     }
 

@@ -3,7 +3,6 @@ package dev.regente.sim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.yaml.ScenarioYaml;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,25 +53,5 @@ class JudgedGuaranteesTest {
         assertThat(outcome.unjudgedGuarantees().keySet()).hasToString(unjudged);
         assertThat(outcome.unjudgedGuarantees().values())
                 .allSatisfy(why -> assertThat(why).contains(reason));
-    }
-
-    @Test
-    void failureThatSessionsPreventNamesThem() {
-        String yaml = """
-            until: 20s
-            cluster: { nodes: 2, settings: { sessions: %s } }
-            faults:
-              - { at: 2s, restore: 2, to: 1s ago }
-              - { at: 5s, crash: 2, for: 1s }
-              - { at: 8s, restore: 2, to: 7s ago }
-              - { at: 8003ms, cut: 2--any, for: 1s }
-            """;
-
-        assertThat(findFailure(yaml.formatted(false))).contains("set cluster.settings.sessions to true");
-        assertThat(findFailure(yaml.formatted(true))).isEqualTo("none");
-    }
-
-    private static String findFailure(String yaml) {
-        return new ScenarioRun(ScenarioYaml.read("test", yaml)).run().firstFailure();
     }
 }
