@@ -4,12 +4,13 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.LocalNode;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
  * Tracks the voters that ignore this node's admitted disk, because they know another one (rule R13). Usually they were
- * absent during a forced replacement. Nothing is stored, because each connection begins with a greeting.
+ * absent during a forced replacement. Nothing is stored, because every peer greets a new process.
  */
 final class IgnoringVoters {
     /** The timer for asking again. A voter that learns of this disk from a new list of members does not say so. */
@@ -81,7 +82,7 @@ final class IgnoringVoters {
         saveOrRestoreNodes(state, "wasIgnoredBy", disconnected);
     }
 
-    private static void saveOrRestoreNodes(StateFields state, String name, TreeSet<NodeId> nodes) {
+    private static void saveOrRestoreNodes(StateFields state, String name, Set<NodeId> nodes) {
         if (state.optional(name, !nodes.isEmpty())) {
             state.nodes(name, nodes);
         } else {
