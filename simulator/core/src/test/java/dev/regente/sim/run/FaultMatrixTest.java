@@ -220,6 +220,10 @@ class FaultMatrixTest {
                                     "crash: leader, silent: true",
                                     "crash: 2",
                                     pick(random, drawFaults(4, random).toArray(String[]::new))));
+            if (text.contains("members:")) {
+                // The level classic has no members to change, and would refuse the scenario.
+                text = text.replace("safety: classic", "safety: tokens");
+            }
             ScenarioRun.Outcome plain = new ScenarioRun(ScenarioYaml.read("matrix", text)).run();
             for (int kind = 0; kind < kinds; kind++) {
                 String longer = text + "  - { " + drawIdleLines(random).get(kind) + " }";
