@@ -1,10 +1,14 @@
 package dev.regente.kit;
 
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.Scenario;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,6 +17,9 @@ import java.util.Set;
  * {@link MessageBound}, this notices two nodes that answer each other for ever even on a slow network.
  */
 final class AnswerChains implements Checker {
+    private record Adoption(NodeId node, ElectionNotice.MembersChanged list) {}
+
+    private final Set<Adoption> adoptions = new HashSet<>();
     private final int longest;
     /** For each message that is an answer, by its number: how many messages came before it in its chain. */
     private final Map<Long, Integer> lengths = new HashMap<>();
@@ -31,11 +38,21 @@ final class AnswerChains implements Checker {
         if (o.kind() != Occurrence.Kind.RECEIVED || o.sent().isEmpty()) {
             return;
         }
-        int length = lengths.getOrDefault(o.messageNumber(), 0) + 1;
+        int length = recordFirstAdoption(o) ? 1 : lengths.getOrDefault(o.messageNumber(), 0) + 1;
         o.sent().forEach(sent -> lengths.put(sent.number(), length));
         if (length > longest) {
             world.violation(
                     "answers-end", o.node(), "answers " + o.messageType() + " in a chain of " + length + " messages");
         }
+    }
+
+    /** Returns whether the node adopts a list of members for the first time. It then begins its nomination anew, and so a chain. */
+    private boolean recordFirstAdoption(Occurrence o) {
+        for (Notice notice : o.notices()) {
+            if (notice instanceof ElectionNotice.MembersChanged list && adoptions.add(new Adoption(o.node(), list))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

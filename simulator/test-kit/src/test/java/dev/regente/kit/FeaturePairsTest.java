@@ -90,6 +90,14 @@ class FeaturePairsTest {
         assertThat(run.isExcused()).isTrue();
     }
 
+    /** A node that is cut off from the leader learns four lists in a row, each in answer to its last messages. */
+    @Test
+    void lapsAfterSuccessiveChangesOfMembersAreNoEndlessChain() {
+        Run run = check(EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK), 713_994_032);
+
+        assertThat(run.isExcused()).isFalse();
+    }
+
     /** In every other run, an operator replaces a lost disk. */
     private static Run check(Set<Feature> pair, int seed) {
         FaultScenario scenario = Feature.draw(pair, seed);
