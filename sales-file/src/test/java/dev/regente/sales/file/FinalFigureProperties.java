@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -90,6 +91,26 @@ class FinalFigureProperties {
                     .as("a note with %s in%n%s", table.trueSum(), table.text())
                     .anyMatch(note -> note.arguments().contains(table.trueSum()));
         }
+    }
+
+    @Example
+    void netAmountIsOfferedOnlyIfTheFeeWasAdded() throws IOException {
+        String table = """
+                Date;Taxa de entrega;QuantitySold;Valor;Campo S;Unit price;Net amount
+                2026-03-14;%s;5;93,00;1,86;18,60;%s
+                2026-03-14;0,00;6;149,82;43,44;24,97;106,38
+                2026-03-14;0,00;3;194,22;46,61;64,74;147,61
+                """;
+
+        assertThat(listQuestions(table.formatted("25,77", "116,91")))
+                .flatMap(ImportQuestion::choices)
+                .anyMatch(choice -> choice.sum().toString().equals("370.90"));
+        assertThat(listQuestions(table.formatted("25,77", "65,37"))).isEmpty();
+        assertThat(listQuestions(table.formatted("-25,77", "65,37"))).isEmpty();
+    }
+
+    private static List<ImportQuestion> listQuestions(String table) throws IOException {
+        return Upload.check(table.getBytes(UTF_8), List.of()).file().questions();
     }
 
     static Shape shapeOf(TillTable table) {

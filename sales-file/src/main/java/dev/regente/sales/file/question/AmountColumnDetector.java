@@ -182,7 +182,8 @@ public final class AmountColumnDetector {
         boolean explainsNet =
                 !figures.hasDiscounts() && others.stream().anyMatch(column -> column.kind() == ColumnKind.FEE);
         boolean hasRival = figures.findRivals().stream()
-                .anyMatch(rival -> !(explainsNet && rival.kind() == ColumnKind.NET && rival.size() < chosen.size()));
+                .anyMatch(rival -> !(explainsNet && rival.kind() == ColumnKind.NET && rival.size() < chosen.size())
+                        || figures.includesFee(rival));
         boolean isOrderTotal = !hasOrders && figures.findItemsOfOrders().isPresent();
         return isAfterFees || isPrice || hasRival || isOrderTotal ? buildQuestion(preview) : Optional.empty();
     }

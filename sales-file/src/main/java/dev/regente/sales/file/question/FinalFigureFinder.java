@@ -102,14 +102,25 @@ final class FinalFigureFinder {
                         .allMatch(column -> !differs(column) || follows(chosen, column));
     }
 
-    /** Returns the other columns that may be the final figure. */
-    List<NumberColumn> findRivals() {
-        List<NumberColumn> terms = Stream.concat(
+    /** Returns the columns that may lie between two figures. */
+    private List<NumberColumn> listTerms() {
+        return Stream.concat(
                         adjustments.stream(),
                         columns.stream()
                                 .filter(column -> column != chosen && kindOf(column) == ColumnKind.OPEN)
                                 .sorted(Comparator.comparing(column -> !column.isMoney())))
                 .toList();
+    }
+
+    /** Returns whether the numbers show that a fee was added to reach this column, as one for delivery is. */
+    boolean includesFee(NumberColumn column) {
+        return findTerms(column, chosen, listTerms()).orElse(List.of()).stream()
+                .anyMatch(term -> term.kind() == ColumnKind.FEE && adjustments.contains(term));
+    }
+
+    /** Returns the other columns that may be the final figure. */
+    List<NumberColumn> findRivals() {
+        List<NumberColumn> terms = listTerms();
         // What lies between a subtotal and the chosen column is an adjustment, whatever its heading.
         Set<NumberColumn> between = new HashSet<>();
         columns.stream()
