@@ -139,6 +139,21 @@ class FaultMatrixTest {
         assertThat(findings).anyMatch(detail -> detail.contains("answers-in-time"));
     }
 
+    /**
+     * A known failure, which {@code docs/limits.md} lists. Node 3 wins each vote, but handles the acknowledgements too late.
+     * The others count as healthy, and keep deferring to it.
+     */
+    @Test
+    void nodesThatNeedAHeartbeatIntervalForEachEventCanStayWithoutALeader() {
+        ScenarioRun.Outcome outcome = run(
+                237_685_313,
+                "seed: 237685313\nuntil: 15s\ncluster: { algorithm: bully, safety: tokens, nodes: 3 }\n",
+                "{ at: 23ms, slow-node: all, by: 100ms }",
+                "{ at: 56ms, clog: any->leader, for: 300ms }");
+
+        assertThat(outcome.firstFailure()).startsWith("leader-within-bound");
+    }
+
     /** Runs two kinds of fault on a random cluster, and returns the findings. */
     private static List<Violation> checkPair(int seed, int one, int other, Random random) {
         int nodes = 3 + random.nextInt(3);
