@@ -1,5 +1,6 @@
 package dev.regente.kit;
 
+import dev.regente.support.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -10,20 +11,22 @@ import java.net.Socket;
 /** Returns all bytes that it receives, and closes the connection at the end of input. */
 final class EchoServer implements AutoCloseable {
     private final ServerSocket server;
+    private final Thread acceptor;
 
     EchoServer() throws IOException {
         server = new ServerSocket(0, 16, InetAddress.getLoopbackAddress());
-        startDaemon(this::accept);
+        acceptor = startDaemon(this::accept);
     }
 
     InetSocketAddress address() {
         return new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
     }
 
-    private static void startDaemon(Runnable work) {
+    private static Thread startDaemon(Runnable work) {
         Thread thread = new Thread(work, "echo");
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 
     private void accept() {
@@ -53,5 +56,7 @@ final class EchoServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
+        // The port accepts connections until the thread has returned from accept().
+        Await.await("the echo server stops accepting", () -> !acceptor.isAlive());
     }
 }

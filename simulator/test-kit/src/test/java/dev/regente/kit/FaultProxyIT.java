@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class FaultProxyIT {
     private static final int SILENCE_MILLIS = 200;
     private static final int TIMEOUT_MILLIS = 300_000;
+    private static final int MAX_ECHOES_BEFORE_END = 100;
 
     private EchoServer echo;
     private FaultProxy proxy;
@@ -59,7 +60,7 @@ class FaultProxyIT {
 
     private void assertConnectionEnded() {
         assertThatThrownBy(() -> {
-                    while (true) {
+                    for (int i = 0; i < MAX_ECHOES_BEFORE_END; i++) {
                         send("x");
                         if (client.getInputStream().read() < 0) {
                             throw new IOException("ended");
