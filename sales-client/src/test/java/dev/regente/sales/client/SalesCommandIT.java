@@ -577,8 +577,9 @@ class SalesCommandIT {
         assertThat(run("import", file, "--again").out()).startsWith("2 recorded");
 
         Files.writeString(Path.of(file), Files.readString(Path.of(file)) + "s1,9.00,2023-05-20\n");
-        assertThat(run(new ScriptedTerminal("y"), "import", file).out())
-                .startsWith(stops ? "2 recorded" : "1 recorded");
+        Result overlapping = run(new ScriptedTerminal("y"), "import", file);
+        assertThat(overlapping.out()).isEqualTo("2 recorded, 1 were there already, 0 left out.\n");
+        assertThat(overlapping.err()).contains("1 line(s), starting at line 3,", "count as new");
     }
 
     /** The generated ids do not depend on receipts, times and titles, so both files have the same ones. */
