@@ -284,13 +284,8 @@ public final class DuplicateFinder {
                 && sameCount + similarCount + voidedCount + count >= lineCount
                 && unrecordedLines.stream().allMatch(line -> voidedLines.get(line) || onAnyDay.get(line));
         boolean hasMisdatedDay = lines.hasMisdatedDay();
-        BiPredicate<ShiftedLines.Dates, Integer> mayBeMisdated = (dates, line) -> !lines.areOnNewDays(dates)
-                && (hasMisdatedDay
-                        || days.apply(dates.own())
-                                        .atStartOfDay(zone)
-                                        .getOffset()
-                                        .getTotalSeconds()
-                                <= 0);
+        BiPredicate<ShiftedLines.Dates, Integer> mayBeMisdated =
+                (dates, line) -> !lines.areOnNewDays(dates) && (hasMisdatedDay || !isEastOfUtc(zone, dates.own()));
         BitSet leftOut = wereLeftOut ? onAnyDay : lines.claimSales(unclaimed, mayChangeDay.and(mayBeMisdated));
         similarLines.or(leftOut.cardinality() > onOwnDay.cardinality() ? leftOut : onOwnDay);
         similarCount += similarLines.cardinality();
@@ -298,6 +293,10 @@ public final class DuplicateFinder {
         voidedCount += voidedLines.cardinality();
         noteFurtherLines("other-day-left-out", similarLines, onOwnDay);
         noteFurtherLines("other-day", onAnyDay, similarLines);
+    }
+
+    private boolean isEastOfUtc(ZoneId zone, String date) {
+        return days.apply(date).atStartOfDay(zone).getOffset().getTotalSeconds() > 0;
     }
 
     /** If {@code lines} are more than {@code others}, adds a note with the difference and the first further line. */
