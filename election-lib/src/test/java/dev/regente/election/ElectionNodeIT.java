@@ -420,6 +420,7 @@ class ElectionNodeIT {
             Thread closer = new Thread(before::close);
             closer.start();
             while (node.find("duty").isPresent()) {
+                assertThat(Thread.interrupted()).as("timed out").isFalse();
                 Thread.onSpinWait();
             }
             Election after = node.election("duty").open();

@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -115,10 +116,14 @@ class HealingIT {
         Address target = Address.parse(cluster.address(1));
         cluster.stop(1);
         cluster.stop(5 - sender);
+        int timeoutMillis = (int) TimeUnit.MINUTES.toMillis(5);
         byte[] greeting;
-        try (ServerSocket proxy = new ServerSocket(target.port(), 1, InetAddress.getLoopbackAddress());
-                Socket waiting = proxy.accept()) {
-            greeting = readFrame(waiting);
+        try (ServerSocket proxy = new ServerSocket(target.port(), 1, InetAddress.getLoopbackAddress())) {
+            proxy.setSoTimeout(timeoutMillis);
+            try (Socket waiting = proxy.accept()) {
+                waiting.setSoTimeout(timeoutMillis);
+                greeting = readFrame(waiting);
+            }
         }
         cluster.stop(sender);
         for (int each = 1; each <= 3; each++) {
@@ -126,6 +131,7 @@ class HealingIT {
         }
         cluster.awaitConnected();
         try (Socket late = new Socket(target.host(), target.port())) {
+            late.setSoTimeout(timeoutMillis);
             late.getOutputStream().write(greeting);
             late.shutdownOutput();
             late.getInputStream().transferTo(OutputStream.nullOutputStream());

@@ -1,5 +1,6 @@
 package dev.regente.election.files;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,9 +20,7 @@ class JvmLockTest {
     private static Thread startWaiting(FutureTask<?> task) {
         Thread thread = new Thread(task);
         thread.start();
-        while (thread.getState() != Thread.State.TIMED_WAITING) {
-            Thread.onSpinWait();
-        }
+        await("the thread waits for the lock", () -> thread.getState() == Thread.State.TIMED_WAITING);
         return thread;
     }
 

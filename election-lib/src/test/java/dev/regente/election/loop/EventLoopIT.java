@@ -45,6 +45,7 @@ class EventLoopIT {
     @DisabledOnOs(OS.WINDOWS)
     void messagesThatArrivedDuringPauseAreReadBeforeTimers() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            server.setSoTimeout((int) TimeUnit.MINUTES.toMillis(5));
             Process follower = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),

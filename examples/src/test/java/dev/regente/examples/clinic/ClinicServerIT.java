@@ -2,6 +2,7 @@ package dev.regente.examples.clinic;
 
 import static dev.regente.examples.kit.Replies.OK;
 import static dev.regente.examples.kit.Replies.refused;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Election;
@@ -829,9 +830,9 @@ class ClinicServerIT {
         int active = cluster.awaitActive();
         Line there = Line.of("ERRO", "307", cluster.address(active).toString());
         try (LineConnection clinic = new LineConnection(cluster.address(active % 3 + 1))) {
-            while (clinic.call("LISTA").toString().contains("sem coordenador")) {
-                Thread.onSpinWait(); // it does not know the coordinator yet
-            }
+            await(
+                    "the node knows the coordinator",
+                    () -> !clinic.call("LISTA").toString().contains("sem coordenador"));
             for (String verb : List.of("LISTA", "LOGIN", "BUSCA", "CANCEL", "AGENDA", "AUDITORIA")) {
                 assertThat(clinic.call(verb, cpf())).as(verb).isEqualTo(there);
             }

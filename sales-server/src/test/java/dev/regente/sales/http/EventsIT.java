@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +52,7 @@ class EventsIT {
 
     private record Event(String id, String name, JsonNode data) {}
 
-    /** Reads the event stream. The time limit of the class ends each wait. */
+    /** Reads the event stream. On Java 17 it ignores interrupts, so each line, also a heartbeat, checks a deadline. */
     private static final class Stream implements AutoCloseable {
         private final InputStream body;
         private final BufferedReader lines;
@@ -64,7 +65,11 @@ class EventsIT {
         Event next(String name) throws IOException {
             String id = "";
             String event = "";
+            long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
             while (true) {
+                assertThat(System.nanoTime() - deadline)
+                        .as("still waiting for the event %s", name)
+                        .isNegative();
                 String line = lines.readLine();
                 if (line == null) {
                     throw new IOException("the stream ended");

@@ -168,7 +168,7 @@ class FollowerIT {
 
     @Test
     void lostConnectionToCoordinatorMeansUnknownOutcome() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0)) {
+        try (ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             Thread vanishing = new Thread(() -> {
                 try (var accepted = socket.accept()) {
                     accepted.getInputStream().read();
@@ -188,7 +188,7 @@ class FollowerIT {
     /** As when the coordinator is cut off, and the others have elected another one. */
     @Test
     void forwardedRequestGoesToNewCoordinator() throws Exception {
-        try (ServerSocket silent = new ServerSocket(0)) {
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             URI cutOff = URI.create("http://127.0.0.1:" + silent.getLocalPort());
             Answer sold = whileCoordinatorMoves(
                     silent, cutOff, () -> follower.post("/api/sales?forward=true", ana, sale("a", "martins-1", "1")));
@@ -212,6 +212,7 @@ class FollowerIT {
     private Answer whileCoordinatorMoves(ServerSocket silent, URI cutOff, Supplier<Answer> request) throws Exception {
         follower.log.follow(cutOff);
         CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(request);
+        silent.setSoTimeout((int) TimeUnit.MINUTES.toMillis(5));
         try (Socket forwarded = silent.accept()) {
             assertThat(forwarded.getInputStream().read()).isPositive();
             follower.log.follow(coordinator.uri("/"));

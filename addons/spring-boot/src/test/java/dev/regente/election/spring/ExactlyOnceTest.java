@@ -238,6 +238,7 @@ class ExactlyOnceTest {
             for (LeaderOnlyMethod method : context.getBean(LeaderOnlyJobs.class).jobs()) {
                 // the first poll creates the job, whose first run is due within a millisecond
                 while (method.job().runDue(election) == 0) {
+                    assertThat(Thread.interrupted()).as("timed out").isFalse();
                     Thread.onSpinWait();
                 }
             }

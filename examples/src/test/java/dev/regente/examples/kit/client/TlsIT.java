@@ -190,6 +190,7 @@ class TlsIT {
                 if (!connection.call("hello").isError("503")) {
                     return connection;
                 }
+                assertThat(System.nanoTime() - end).as("still refused with 503").isNegative();
             } catch (IOException e) {
                 assertThat(System.nanoTime() - end)
                         .as("still taken by %d: %s", server.connectionCount(), e)
