@@ -1,6 +1,5 @@
 package dev.regente.election.files;
 
-import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,7 +19,10 @@ class JvmLockTest {
     private static Thread startWaiting(FutureTask<?> task) {
         Thread thread = new Thread(task);
         thread.start();
-        await("the thread waits for the lock", () -> thread.getState() == Thread.State.TIMED_WAITING);
+        while (thread.getState() != Thread.State.TIMED_WAITING) {
+            assertThat(Thread.interrupted()).as("timed out").isFalse();
+            Thread.onSpinWait();
+        }
         return thread;
     }
 
