@@ -111,6 +111,7 @@ class EventLoopIT {
             socket.configureBlocking(false).register(loop.selector(), SelectionKey.OP_READ, onMessage);
             loop.start();
             loop.awaitStop(600_000);
+            Runtime.getRuntime().halt(1);
         }
     }
 }

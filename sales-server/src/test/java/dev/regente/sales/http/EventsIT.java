@@ -56,6 +56,7 @@ class EventsIT {
     private static final class Stream implements AutoCloseable {
         private final InputStream body;
         private final BufferedReader lines;
+        private final long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
 
         Stream(InputStream body) {
             this.body = body;
@@ -65,7 +66,6 @@ class EventsIT {
         Event next(String name) throws IOException {
             String id = "";
             String event = "";
-            long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
             while (true) {
                 assertThat(System.nanoTime() - deadline)
                         .as("still waiting for the event %s", name)

@@ -214,6 +214,7 @@ class FollowerIT {
         CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(request);
         silent.setSoTimeout((int) TimeUnit.MINUTES.toMillis(5));
         try (Socket forwarded = silent.accept()) {
+            forwarded.setSoTimeout(silent.getSoTimeout());
             assertThat(forwarded.getInputStream().read()).isPositive();
             follower.log.follow(coordinator.uri("/"));
             return answer.get(5, TimeUnit.MINUTES);

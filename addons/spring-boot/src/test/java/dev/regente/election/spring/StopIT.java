@@ -114,9 +114,7 @@ class StopIT {
         payroll.begun().await();
         Future<?> stop = threads.submit(context::close);
         LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
-        while (!jobs.mainGroup().runningWork().isPaused()) {
-            Thread.onSpinWait();
-        }
+        await("new work is paused", () -> jobs.mainGroup().runningWork().isPaused());
         payroll.report();
         payroll.mayEnd().countDown();
         work.get();
