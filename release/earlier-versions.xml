@@ -71,6 +71,7 @@
       <relocate-release from="@{from}" version="0.9.0"/>
       <relocate from="@{from}" version="0.10.0-SNAPSHOT"/>
       <relocate-release from="@{from}" version="0.10.0"/>
+      <relocate from="@{from}" version="0.11.0-SNAPSHOT"/>
       <!-- release/make adds each release and its SNAPSHOT here -->
     </sequential>
   </macrodef>
