@@ -2,10 +2,10 @@ package dev.regente.bench.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sim.sales.history.Outcome;
 import dev.regente.sim.sales.history.SaleCall;
 import dev.regente.sim.sales.history.SaleCall.Answer;
 import dev.regente.sim.sales.history.SalesHistory;
-import dev.regente.sim.sales.history.SalesHistory.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,6 +13,7 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
+import dev.regente.sim.sales.history.Outcome;
 import dev.regente.sim.sales.history.SaleCall;
 import dev.regente.sim.sales.history.SaleCall.Answer;
 import dev.regente.sim.sales.history.SaleCall.Request;
@@ -312,7 +313,7 @@ final class ServiceClients implements Checker {
     @Override
     public void atEnd(World world) {
         judgement = history.checkLinearizability();
-        if (judgement.outcome() == SalesHistory.Outcome.VIOLATED) {
+        if (judgement.outcome() == Outcome.VIOLATED) {
             world.violation("Linearizable", null, String.join("\n", judgement.faults()));
         } else if (!audited) {
             world.violation(

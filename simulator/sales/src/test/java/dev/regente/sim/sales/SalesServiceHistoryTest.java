@@ -6,6 +6,7 @@ import dev.regente.sim.core.Violation;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.sales.history.Outcome;
 import dev.regente.sim.sales.history.SalesHistory;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.support.Seeds;
@@ -53,7 +54,7 @@ class SalesServiceHistoryTest {
             SalesHistory.Judgement judgement = service.clients.linearizabilityResult();
             assertThat(judgement.outcome())
                     .as("seed %s: %s", seed, judgement.faults())
-                    .isEqualTo(SalesHistory.Outcome.OK);
+                    .isEqualTo(Outcome.OK);
             requests.add(service.clients.history().calls().size());
             answers.add(service.clients.answerCount());
             tried.add(judgement.tried());

@@ -1,6 +1,5 @@
 package dev.regente.sim.sales.history;
 
-import dev.regente.sim.sales.history.SalesHistory.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;

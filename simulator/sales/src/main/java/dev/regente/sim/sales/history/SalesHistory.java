@@ -35,16 +35,6 @@ public final class SalesHistory {
     private final List<SaleCall> totals = new ArrayList<>();
     private final List<SaleCall> counts = new ArrayList<>();
 
-    /** The result of a check. */
-    public enum Outcome {
-        /** The history is linearizable. */
-        OK,
-        /** The history is not linearizable. */
-        VIOLATED,
-        /** The budget was exceeded; no violation was found until then. */
-        UNKNOWN
-    }
-
     /**
      * The result of a check, with details.
      *

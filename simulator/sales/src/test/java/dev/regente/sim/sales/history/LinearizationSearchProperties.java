@@ -3,7 +3,6 @@ package dev.regente.sim.sales.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.sales.history.LinearizationSearch.Call;
-import dev.regente.sim.sales.history.SalesHistory.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

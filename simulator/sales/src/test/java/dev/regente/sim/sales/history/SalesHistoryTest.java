@@ -7,7 +7,6 @@ import static dev.regente.sim.sales.history.SaleCall.ofVoid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.sales.history.SaleCall.Answer;
-import dev.regente.sim.sales.history.SalesHistory.Outcome;
 import org.junit.jupiter.api.Test;
 
 class SalesHistoryTest {

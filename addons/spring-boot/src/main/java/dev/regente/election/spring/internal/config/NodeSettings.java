@@ -1,6 +1,5 @@
 package dev.regente.election.spring.internal.config;
 
-import dev.regente.election.spring.ElectionProperties;
 import dev.regente.election.spring.LeaderOnly;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.env.Environment;
 
 /**
- * Reads {@code regente.*} properties directly from the environment. This is needed where the {@link ElectionProperties}
+ * Reads {@code regente.*} properties directly from the environment. This is needed where the {@code ElectionProperties}
  * bean does not exist, where a default depends on other properties, and where Spring Boot's conversion would give the
  * wrong value.
  */
