@@ -28,9 +28,18 @@ final class HandlerDeterminismCheck {
     private final List<List<Twin>> twins = new ArrayList<>();
     private final List<Effect> firstEffects = new ArrayList<>();
     private Value stateBefore;
+    private long ticketBefore;
 
     /** A call from a kernel to its host: a description of the call, and its payload or null. */
-    record Effect(String what, Object content) {
+    record Effect(String what, Object content, boolean isChoice) {
+        Effect(String what, Object content) {
+            this(what, content, false);
+        }
+
+        static Effect ofChoice(String label, int n, int chosen) {
+            return new Effect("choose " + label + " of " + n, chosen, true);
+        }
+
         boolean isSameAs(Effect other) {
             return what.equals(other.what) && StableHash.of(content) == StableHash.of(other.content);
         }
@@ -85,6 +94,7 @@ final class HandlerDeterminismCheck {
     /** Saves the state before the handler runs, and makes the kernel's host log the handler's effects. */
     void beforeHandler(SimKernelHost<?> part) {
         stateBefore = part.kernel.save();
+        ticketBefore = part.lastWriteTicket();
         firstEffects.clear();
         part.effectLog = firstEffects;
     }
@@ -104,7 +114,7 @@ final class HandlerDeterminismCheck {
 
     private <M> void replayAndCompare(
             SimNode node, SimKernelHost<?> part, Kernel<M> twin, Value fresh, Event<?> event) {
-        ReplayHost<M> replay = new ReplayHost<>(firstEffects, part);
+        ReplayHost<M> replay = new ReplayHost<>(firstEffects, part.localNow(), ticketBefore);
         try {
             for (Value state : List.of(fresh, stateBefore)) {
                 twin.restore(state);
@@ -160,15 +170,10 @@ final class HandlerDeterminismCheck {
         private long tickets;
         private int asked;
 
-        ReplayHost(List<Effect> first, SimKernelHost<?> part) {
-            answers = first.stream()
-                    .filter(effect -> effect.what().startsWith("choose "))
-                    .toList();
-            now = part.localNow();
-            tickets = part.lastWriteTicket()
-                    - first.stream()
-                            .filter(effect -> effect.what().startsWith("persist "))
-                            .count();
+        ReplayHost(List<Effect> first, long now, long lastTicket) {
+            answers = first.stream().filter(Effect::isChoice).toList();
+            this.now = now;
+            tickets = lastTicket;
         }
 
         @Override
@@ -202,7 +207,7 @@ final class HandlerDeterminismCheck {
             Object answer = asked < answers.size() ? answers.get(asked).content() : Integer.valueOf(0);
             asked++;
             int chosen = Math.min((Integer) answer, n - 1);
-            effects.add(new Effect("choose " + label + " of " + n, chosen));
+            effects.add(Effect.ofChoice(label, n, chosen));
             return chosen;
         }
 

@@ -280,7 +280,7 @@ final class SimKernelHost<M> implements Host<M> {
         }
         int chosen = stream.choose(n);
         if (effectLog != null) {
-            logEffect("choose " + label + " of " + n, "", chosen);
+            effectLog.add(HandlerDeterminismCheck.Effect.ofChoice(label, n, chosen));
         }
         return chosen;
     }

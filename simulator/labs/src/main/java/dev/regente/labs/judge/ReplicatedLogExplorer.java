@@ -80,7 +80,7 @@ final class ReplicatedLogExplorer {
                 found = result.findings().get(0);
                 return "after " + found.steps().size() + " steps of the search: "
                         + found.violation().detail();
-            } else if (result.stopped().equals("memory ran out")) {
+            } else if (result.ranOutOfMemory()) {
                 // The verdict must not depend on the machine's memory.
                 throw new OutOfMemoryError("The state search of a lab test ran out of memory");
             }

@@ -71,7 +71,7 @@ public final class BreadthFirstSearch<S> {
             stopped = searchLevels(workers);
         } catch (OutOfMemoryError e) {
             // The search used more memory than estimated. The results so far are still correct.
-            stopped = "memory ran out";
+            stopped = SearchResult.OUT_OF_MEMORY;
         }
         long left = stopped.isEmpty() ? 0 : level.size() - visited + next.size();
         List<ViolationPath<S>> findings = new ArrayList<>();

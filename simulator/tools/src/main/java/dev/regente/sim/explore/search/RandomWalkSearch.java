@@ -75,7 +75,7 @@ public final class RandomWalkSearch<S> {
             }
         } catch (OutOfMemoryError e) {
             // The search used more memory than estimated. The results so far are still correct.
-            stopped = "memory ran out";
+            stopped = SearchResult.OUT_OF_MEMORY;
         }
         return new SearchResult<>(actions, seen.size(), longest, stopped, 0, monitor.elapsedNanos(), findings);
     }

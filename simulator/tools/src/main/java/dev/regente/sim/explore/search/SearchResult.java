@@ -23,6 +23,8 @@ public record SearchResult<S>(
         long left,
         long nanos,
         List<ViolationPath<S>> findings) {
+    static final String OUT_OF_MEMORY = "memory ran out";
+
     /** Copies the list. */
     public SearchResult {
         findings = List.copyOf(findings);
@@ -31,6 +33,11 @@ public record SearchResult<S>(
     /** Returns true if the search visited all states within the bounds of the model. */
     public boolean isComplete() {
         return stopped.isEmpty();
+    }
+
+    /** Returns true if the search stopped at an {@link OutOfMemoryError}, and not at one of its limits. */
+    public boolean ranOutOfMemory() {
+        return stopped.equals(OUT_OF_MEMORY);
     }
 
     /** Returns the number of states generated per second. */
