@@ -30,6 +30,17 @@
   </dependencies>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <configuration>
+            <excludePackageNames>dev.regente.sim.internal</excludePackageNames>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
@@ -41,6 +52,11 @@
               <path>${maven.multiModuleProjectDirectory}/release/baseline/simulator.jar</path>
             </file>
           </oldVersion>
+          <parameter>
+            <excludes>
+              <exclude>dev.regente.sim.internal</exclude>
+            </excludes>
+          </parameter>
         </configuration>
       </plugin>
       <plugin>
@@ -78,6 +94,17 @@
         </dependency>
       </dependencies>
       <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <configuration>
+            <excludePackageNames>dev.regente.sim.internal</excludePackageNames>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

@@ -1,7 +1,9 @@
 package dev.regente.sim.scenario;
 
+import dev.regente.sim.internal.EarlierRelease;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The entries of {@code cluster.settings} that the simulator reads when it runs the election library's kernels. */
 public final class LibrarySettings {
@@ -23,12 +25,14 @@ public final class LibrarySettings {
     /** Like {@link #LEGACY_0_8}, for release 0.9. */
     public static final String LEGACY_0_9 = "legacy-0-9";
 
-    /** Like {@link #LEGACY_0_8}, for release 0.10. */
+    /** Like {@link #LEGACY_0_8}, for release 0.10. Each later release has an entry of this form too. */
     public static final String LEGACY_0_10 = "legacy-0-10";
 
     /** The names of all entries. */
-    public static final Set<String> NAMES =
-            Set.of(SESSIONS, DRIFT_AT_LIMIT, UNLIMITED_COPIES, LEGACY_CHECKS, LEGACY_0_8, LEGACY_0_9, LEGACY_0_10);
+    public static final Set<String> NAMES = Set.of(Stream.concat(
+                    Stream.of(SESSIONS, DRIFT_AT_LIMIT, UNLIMITED_COPIES, LEGACY_CHECKS),
+                    Stream.of(EarlierRelease.values()).map(release -> release.setting))
+            .toArray(String[]::new));
 
     private LibrarySettings() {}
 
@@ -48,12 +52,18 @@ public final class LibrarySettings {
 
     /** Returns whether kernels, faults and checks lack the corrections of release 0.10. */
     public static boolean predatesRelease010(Scenario.Cluster cluster) {
-        return isOn(cluster, LEGACY_0_9) || isOn(cluster, LEGACY_0_8);
+        return isAtMost(cluster, EarlierRelease.V0_9);
     }
 
     /** Returns whether kernels, faults and checks lack the corrections of release 0.11. */
     public static boolean predatesRelease011(Scenario.Cluster cluster) {
-        return isOn(cluster, LEGACY_0_10) || predatesRelease010(cluster);
+        return isAtMost(cluster, EarlierRelease.V0_10);
+    }
+
+    /** Like {@link EarlierRelease#covers}, but refuses a value that is neither true nor false. */
+    private static boolean isAtMost(Scenario.Cluster cluster, EarlierRelease release) {
+        return Stream.of(EarlierRelease.values())
+                .anyMatch(each -> isOn(cluster, each.setting) && each.compareTo(release) <= 0);
     }
 
     /** Returns the time after the last fault within which the library's nodes must agree on a leader. */
