@@ -150,6 +150,8 @@ public final class Election implements LeaderElection, AutoCloseable {
      * method, the successor waits for neither of them, because the caller may wait for the result. Use {@link #stepDown}
      * there.
      *
+     * <p>Throws {@code IllegalStateException} before {@link #start}. After {@link #close}, the transfer is refused.
+     *
      * @param target the number of the node that is to take over, or 0 to let the leader choose the best follower
      * @return the result; a refused transfer is reported as a result with a reason, never as an exception
      */
@@ -168,6 +170,8 @@ public final class Election implements LeaderElection, AutoCloseable {
      *
      * <p>The successor waits for the {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task} and its stop hooks.
      * If the task itself calls this method, it is asked to stop as usual, and the successor waits only for the hooks.
+     *
+     * <p>Throws {@code IllegalStateException} before {@link #start}, and does nothing after {@link #close}.
      */
     public void stepDown(Duration duration) {
         control.request(new ElectionRequest.StepDown(duration, "asked"));
@@ -206,6 +210,12 @@ public final class Election implements LeaderElection, AutoCloseable {
      *
      * <p>If a job, the task or one of its stop hooks calls this method, neither the call nor the successor waits for
      * that caller, because the call would wait for itself.
+     *
+     * <p>Threads in {@code awaitLeader} return. A node that waits for a job is no candidate. Queued log lines get one
+     * more second, except in a call from a callback. A blocked database call keeps its thread until it returns.
+     *
+     * <p>{@code System.exit} from a job, the task or a hook counts as a call by that code. After {@code System.exit}
+     * from a callback, this method waits up to 5 seconds for the work, and then logs what it cuts off.
      */
     @Override
     public void close() {

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable. At the first use of the {@code DataSource}, the tables are looked up in the current schema of its
  * connection. Missing tables are created only at that time. The election uses the database on a thread of its own, with
- * one connection at a time.
+ * one connection. It takes a second one for a statement that has no answer after half a second.
+ *
+ * <p>A borrowed connection goes back as it came, with its auto-commit mode and its time limits. If the database fails
+ * over, and open connections can only read, each is discarded at its first refused write.
  */
 public final class JdbcRegister implements LeaseStore {
     private final DataSource database;
@@ -68,6 +71,9 @@ public final class JdbcRegister implements LeaseStore {
     /**
      * Returns a lease store whose tables are in the given schema (on MySQL, the given database), regardless of the
      * current schema of a connection.
+     *
+     * <p>{@code inSchema} reads the name as SQL does without quotes. If your schema needs quotes, make it the schema of
+     * the pool's connections.
      */
     public JdbcRegister inSchema(String schema) {
         return withTablePlace(place.inSchema(schema));
@@ -76,6 +82,8 @@ public final class JdbcRegister implements LeaseStore {
     /**
      * Returns a lease store that falls back to the tables in the given schema if the connection's own schema does not
      * contain them. The name must be spelled exactly as in the database.
+     *
+     * <p>The Spring Boot starter passes the schema property of Flyway, Liquibase or Hibernate.
      */
     public JdbcRegister orInSchema(String schema) {
         return withTablePlace(place.withFallbackSchema(schema));

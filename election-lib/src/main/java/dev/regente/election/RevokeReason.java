@@ -13,7 +13,7 @@ public enum RevokeReason {
      * larger token.
      */
     RENEWED,
-    /** The machine was suspended, or its clocks stood still: the lease may be over. */
+    /** The machine was suspended, or its wall clock jumped forward: the lease may be over. */
     CLOCK_GAP,
     /** Another leader of a higher term was seen. */
     SUPERSEDED,

@@ -16,10 +16,20 @@ import java.util.Map;
 /**
  * Writes a history of client requests to a file, in the EDN text format of the testing tool Jepsen, so that external
  * linearizability checkers can verify the history. Each request produces two lines, one for its start and one for its
- * end, and all lines are in time order. {@code docs/benchmarks/sales.md} describes the format.
+ * end, and all lines are in time order.
  *
  * <p>Each sale is modelled as a register (a single value that clients read and write) that is 0 until the sale is
  * recorded, and then 1. Recording a sale is a compare-and-set.
+ *
+ * <p>{@code :time} is in nanoseconds, on one clock.
+ *
+ * <ul>
+ *   <li>Recording a sale is {@code :cas [0 1]}, or {@code :cas [1 1]} if an earlier request had recorded it.
+ *   <li>An unknown outcome ends with {@code :info}, and its client continues as another {@code :process}.
+ *   <li>A request that was refused as {@code not-done} is left out, so that it cannot explain why the sale exists.
+ *   <li>Looking up a sale is {@code :read}. The operation {@code :count} has no {@code :sale}, and returns the number
+ *       of new sales.
+ * </ul>
  */
 final class JepsenHistoryWriter {
     /**

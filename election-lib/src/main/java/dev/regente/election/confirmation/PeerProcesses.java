@@ -24,6 +24,26 @@ import java.util.stream.Stream;
  * peer's process. Without sessions, {@link Peers} compares only boot numbers.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ *
+ * <p>Each of the following details closes one way in which two processes could still vote as one node:
+ *
+ * <ul>
+ *   <li>The original restarts, and reaches the same boot number as its clone, but lacks the clone's votes. Equal boot
+ *       numbers in different sessions count as a clone.
+ *   <li>A peer accepts the copy, restarts, and then accepts the original again, while the copy votes with the other
+ *       peers. A voter writes the boot number of a copy to disk before it answers that copy.
+ *   <li>The superseded process overtakes the newer one simply by restarting. A later copy must exceed the stored boot
+ *       number by half a million.
+ *   <li>A superseded process returns with answers that it collected earlier, and misses what the other process has
+ *       voted since. It forgets those answers, and asks again.
+ *   <li>The superseded process still has votes that wait for a disk write. They would be sent with its new boot number,
+ *       and peers would count them. It drops these votes.
+ *   <li>The superseded process has queued messages of other protocols. If its new boot number reached a peer first, the
+ *       peer would accept these old messages. If it has such protocols, it closes its connections, which discards the
+ *       queues.
+ *   <li>A superseded process with an older list of members answers each refusal with a greeting, which is refused
+ *       again, without end. A refusal is not answered with a greeting.
+ * </ul>
  */
 final class PeerProcesses {
     private record PeerProcess(long identity, int boot, long session) {

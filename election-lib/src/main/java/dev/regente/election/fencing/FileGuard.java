@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #waitAtMost} limits their wait. On a network file system the guard is only as reliable as the locks of that
  * system. Work that needs two guards must take them in the same order everywhere; otherwise two processes may wait for
  * each other for ever.
+ *
+ * <p>If neither copy of the token can be read, the guard refuses everything rather than start again at 0. On Linux,
+ * {@code lslocks} names the process that holds the locks.
  */
 public final class FileGuard implements FencingGuard {
     private static final Log LOG = Log.of(FileGuard.class);

@@ -12,6 +12,13 @@ import org.jspecify.annotations.Nullable;
  * written itself into a record is the leader of that election.
  *
  * <p>{@code LeaseStoreContract} in the test kit checks an implementation.
+ *
+ * <p>Let no record expire: the candidates measure leases on their own clocks. Set timeouts on all calls, because a call
+ * that hangs also stops that node's renewals.
+ *
+ * <p>If somebody can delete a record, keep the highest token and the longest lease in a second place, and write them
+ * there before you write the record. Replace a missing record by {@code LeaseRecord.unknown}, never by a free one,
+ * because its holder may still lead.
  */
 public interface LeaseStore {
     /**

@@ -8,6 +8,10 @@ import dev.regente.election.loop.Log;
  * <p>When one of the library's own threads logs, the line is formatted at once, put into a bounded queue, and written
  * in the background. If the queue is full, lines are dropped and their number is logged. All other threads log
  * directly. Logger names, formats and arguments work as in SLF4J. Thread-safe.
+ *
+ * <p>The queue holds 4,096 lines. They keep their order, level and logger, but show the thread {@code regente-log} and
+ * the time at which they were written. {@code Election.close()} queues its lines too. It and the exit of the JVM wait
+ * at most 1 s for the queue.
  */
 public final class QueuedLog {
     private final Log log;

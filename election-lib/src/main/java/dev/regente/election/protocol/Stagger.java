@@ -12,6 +12,16 @@ import dev.regente.election.kernel.StateFields;
  *
  * <p>A waiting node answers and votes as usual, and starts at once if another node asks it to campaign. It waits only
  * once for each lost leader, and for a bounded time, so higher-ranked nodes that cannot win delay it but never stop it.
+ *
+ * <p>A turn lasts a 32nd of the timeout. A follower waits one turn for each connected voter that outranks it, without
+ * the lost leader. With four or more such voters, it begins four turns after the old lease has ended. The first
+ * pre-vote of such a voter prolongs the wait by the rest of the lease, the time allowed for an answer, and the node's
+ * own turn. Nobody waits in the first election of a cluster, or at the level {@code classic}. No safety rule depends on
+ * the wait.
+ *
+ * <p>When the latency exceeds an eighth of the timeout, all nodes send pre-votes, unless they are still waiting for the
+ * old lease. The failover takes no longer for that, but the number of messages is quadratic again. Each of the best
+ * nodes that cannot win delays the failover by its turn.
  */
 public final class Stagger {
     /** The timer that ends the wait. */

@@ -169,6 +169,10 @@ public final class ScheduledJob {
     /**
      * Creates a job whose work writes to the database that stores the slots. The work runs in the transaction that
      * claims its slot, so its writes are committed exactly once.
+     *
+     * <p>If the work throws, or ends the transaction early, the listener is told of a failure, and a later
+     * {@code runDue} tries again. By default only the newest due slot runs, so a slot that keeps failing is given up
+     * when the next one is due. Set {@code catchesUp} to keep it.
      */
     public static ScheduledJob inTransaction(String name, Schedule schedule, JdbcSlots slots, TransactionWork work) {
         return new ScheduledJob(
@@ -205,7 +209,11 @@ public final class ScheduledJob {
      * heartbeats to the store in this period.
      *
      * <p>After a crash, the next run is delayed by this time. If a node is paused or cut off from the store for longer
-     * than this time, two runs may overlap. The setting has no effect with a {@link SlotStore} of your own.
+     * than this time, two runs may overlap. With a {@link SlotStore} of your own, the next run waits only if the
+     * store overrides {@link SlotStore#keepsRunsApart}.
+     *
+     * <p>The successor counts only the time in which it saw the store working, because an outage silences the running
+     * node too. So call {@code runDue} at least three times per silence limit, or the wait after a crash takes longer.
      *
      * @param limit at least 1 ms
      */
@@ -236,7 +244,12 @@ public final class ScheduledJob {
         return this;
     }
 
-    /** Sets the listener that receives the results of this job. */
+    /**
+     * Sets the listener that receives the results of this job.
+     *
+     * <p>If the answer to the commit of an exactly-once run is lost, the listener is told of a failure although the
+     * slot may be done. A slot that is done is not repeated.
+     */
     public ScheduledJob listener(JobListener receiver) {
         reports.setListener(Objects.requireNonNull(receiver, "listener"));
         return this;

@@ -45,6 +45,10 @@ import java.util.function.Supplier;
  * the sale's line. Importing the same file again gives the same ids, so an interrupted import can simply be repeated.
  * The ids also stay the same if a spreadsheet saves the file again and changes only line breaks, quotes, the byte-order
  * mark, or the format of dates or amounts.
+ *
+ * <p>With times in UTC, lines within three hours of the shop's midnight stay one order, which gets the day of its first
+ * line; a note says so. One case is doubtful: a line of a later day that repeats an order's number and total beside a
+ * refund. It may be the refund of that order, so the import asks.
  */
 public final class SalesFile {
     /**

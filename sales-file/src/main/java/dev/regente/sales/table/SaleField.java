@@ -10,6 +10,12 @@ import java.util.stream.Stream;
  * The roles that a column of a table of sales can have, and the headings that identify each role. A constant lists its
  * primary headings, then its alternative headings, and optionally a regular expression for further headings. All
  * headings are written in lower case and without accents.
+ *
+ * <p>For store, seller, product and payment, the order of a heading's words does not matter, nor do {@code da(s)},
+ * {@code de}, {@code do(s)}, {@code of}, {@code the}, {@code nome} and {@code name}. So {@code nome_produto} and
+ * {@code metodo_pagamento} are read, unless another column has a usual heading. Such a product is cut to 100
+ * characters. Such a store or seller counts only where the import would otherwise ask for one, so {@code --store} and
+ * {@code --seller} win over it.
  */
 public enum SaleField {
     ID("id", "id da venda, sale id"),

@@ -33,12 +33,23 @@ public sealed interface ReplicaMessage {
     /**
      * Sent by a new coordinator to request the entries that it lacks from the voter with the most up-to-date log.
      *
+     * <p>The voter answers only while its promise is still for this term, and its disk has the position {@code upTo}.
+     * If it refuses or is silent, its promise no longer counts, and it is asked to promise again.
+     *
+     * <p>A new coordinator waits 500 ms for an answer to {@code FETCH}, and doubles that wait with each silent source,
+     * up to 4 s.
+     *
      * @param after the position in the coordinator's log that the entries should follow
      * @param upTo the last position that the voter reported with its promise
      */
     record Fetch(long term, Position after, Position upTo) implements ReplicaMessage {}
 
-    /** A voter's reply to {@link Fetch} with the entries that follow the position {@code after}. */
+    /**
+     * A voter's reply to {@link Fetch} with the entries that follow the position {@code after}.
+     *
+     * <p>The coordinator keeps the entries that are equal, and replaces the rest of its log from the first different
+     * term on.
+     */
     record Fetched(long term, Position after, List<Entry> entries) implements ReplicaMessage {
         public Fetched {
             entries = List.copyOf(entries);
@@ -120,6 +131,10 @@ public sealed interface ReplicaMessage {
     /**
      * Sent by the coordinator to give a follower the entries that follow {@code previous} in the log. Without entries
      * it is a heartbeat.
+     *
+     * <p>The follower stores the entries, replacing its own from the first different term on, and answers {@code ACK}
+     * when they are on disk. It raises its commit index to {@code commit}, but not beyond the part of its log that it
+     * has compared with this coordinator's.
      *
      * @param commit the coordinator's commit index
      * @param round the number of the heartbeat round; the reply echoes the number, which lets the coordinator confirm

@@ -25,6 +25,11 @@ import net.jqwik.api.arbitraries.ArbitraryDecorator;
  *
  * <p>Immutable: each setting returns a copy. jqwik does not shrink the scenarios, because the simulator shrinks a
  * failing run itself. This class needs jqwik on the class path.
+ *
+ * <p>The faults come in incidents, whose first fault mostly hits the leader. Each further one waits for a moment at
+ * which bugs are likely: inside an election, between a write and its fsync, just after a node was elected, at the end
+ * of a lease, or just after your code has begun a write or published a notice. Half of the crashes end within 60 ms,
+ * and some scenarios end in a cut that lasts for seconds.
  */
 public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
 

@@ -24,6 +24,8 @@ public enum Observation {
     /**
      * The run would have failed if it had ended without a leader. Only {@link FaultScenario#check} judges that, for the
      * library's election at the levels {@code tokens} and {@code leased}.
+     *
+     * <p>That method always reports the share of such runs.
      */
     LIVENESS_JUDGED
 }

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * calls. Callbacks run in the order of the election's events, shortly after them, and in the order in which they were
  * added.
  *
+ * <p>In each process, each {@code every}, the {@code whileLeader} task and the queue of callbacks has a thread of its
+ * own. With {@code failingCalls()}, one call in ten fails, before or after its effect.
+ *
  * @param <R> the type of the shared resource
  */
 public sealed interface SimulatedNode<R> permits ApplicationKernel {

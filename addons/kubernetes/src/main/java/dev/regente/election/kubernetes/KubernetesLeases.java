@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable and thread-safe. Creating an instance reads files but sends no request. Fencing tokens keep growing if
  * any single Lease is deleted, but not if all Leases are deleted or etcd is restored from a backup.
+ *
+ * <p>If the Lease with the list of candidates is deleted, each candidate writes back what it knows within 10 s. A pod
+ * that starts in that time never gets the number of the pod that leads the unnamed election. The new pod may briefly
+ * have the same number as the leader of a named election, until that leader reclaims it.
  */
 public final class KubernetesLeases implements LeaseStore {
     /** The lease duration of an election that does not set one: 15 s, the same as Kubernetes' own components use. */
@@ -84,6 +88,22 @@ public final class KubernetesLeases implements LeaseStore {
      * Creates a store from the current context of a kubeconfig, with a token, a token file, a client certificate or an
      * {@code exec} plugin. A plugin is a program that the file names, so use only files that you trust.
      *
+     * <p>Regente refuses {@code auth-provider}, impersonation, {@code tls-server-name} and
+     * {@code insecure-skip-tls-verify}.
+     *
+     * <ul>
+     *   <li>Credentials may rotate without a restart. Token files, the CA file and client certificates are read again
+     *       for each request, also in a pod.
+     *   <li>A slow {@code exec} plugin delays no renewal. Regente runs the plugin again in the background when half of
+     *       the time until its token expires has passed. The plugin may take up to 30 s. If the kubeconfig sets
+     *       {@code provideClusterInfo}, the plugin gets the description of the Kubernetes cluster.
+     *   <li>The proxy is the kubeconfig's {@code proxy-url}, or else {@code HTTPS_PROXY}, except for loopback addresses
+     *       and for the domains, addresses and networks in {@code NO_PROXY}. It must be an HTTP proxy without a
+     *       password. A {@code proxy-url} with SOCKS, HTTPS or a password refuses the start; for such an
+     *       {@code HTTPS_PROXY}, Regente logs a warning and connects directly. A pod that uses its service account
+     *       never uses a proxy.
+     * </ul>
+     *
      * @throws IllegalArgumentException if the file cannot be used
      */
     public static KubernetesLeases fromKubeconfig(Path file) {
@@ -132,6 +152,8 @@ public final class KubernetesLeases implements LeaseStore {
      * Returns a copy that lets a node start while the API server is unavailable (timeouts, refused connections, 429 or
      * 5xx). The node is a follower until the API server answers. Missing permissions and wrong certificates still make
      * startup fail.
+     *
+     * <p>A {@code 403 Forbidden} at the start is an {@code ElectionStartException} that is marked as temporary.
      */
     public KubernetesLeases startingDuringOutages() {
         return new KubernetesLeases(server, namespace, address, true);

@@ -31,6 +31,33 @@ import java.lang.annotation.Target;
  * bean a <em>component</em>. A component is started each time this node is elected, stopped completely before a
  * {@linkplain LeadershipTransfer graceful transfer} or shutdown, and stopped at once when the leadership is lost. The
  * annotation's attributes apply only to methods.
+ *
+ * <p>The start fails for a method that is private, final or static. These rules hold for less common schedules:
+ *
+ * <ul>
+ *   <li>While the store fails, a {@code fixedDelay} method does not run. Only an instance that has never been able to
+ *       use {@code regente_slots}, for lack of the table or the right, runs it without this protection, and logs a
+ *       warning.
+ *   <li>Spring's first call of a {@code fixedDelay} method usually comes before the election. A method that was
+ *       skipped, and has never run in this process, runs once when the instance is elected, unless the instance has
+ *       meanwhile followed another leader for a whole delay. So each started process may add one run, as in plain
+ *       Spring. The next call comes a whole delay after that run, or after a call that was made again.
+ *   <li>A method whose {@code ScheduledTask} you have cancelled gets no first run, and its slots are not caught up
+ *       until you schedule it again.
+ *   <li>A method with several schedules has slots only if all are {@code cron} or {@code fixedRate} and have the same
+ *       {@code initialDelay}. Otherwise the start warns.
+ *   <li>A job in a {@code @RefreshScope} bean goes on after a refresh, with its new schedule.
+ * </ul>
+ *
+ * <p>A component's start that outlasts {@code regente.stop-timeout} is interrupted. After the first failed start, the
+ * instance is no candidate for two seconds, or for at least half a lease if the instances have no connections to each
+ * other. After a second one it goes on leading, so that a broker that is down for all instances does not interrupt the
+ * jobs. Components that use the failed bean directly stay stopped. After all components have started, a later failure
+ * makes the leader step down again.
+ *
+ * <p>A failed component is tried again after 1 s, and the pause doubles up to one minute. So is a listener container
+ * after a fatal error: Kafka's, for example, when the broker refuses its credentials or the handler throws an
+ * {@code Error}. JMS containers report no fatal errors.
  */
 @Target({ElementType.METHOD, ElementType.TYPE, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -38,6 +65,11 @@ public @interface LeaderOnly {
     /**
      * The name under which the slots of the job are stored, the same on all nodes. By default {@code Class.method}, or
      * {@code bean.method} if several beans would get the same name. May contain {@code ${...}}.
+     *
+     * <p>Names should differ in more than case and accents, which MySQL and MariaDB ignore. Otherwise the start warns,
+     * or fails if one of the jobs has {@code exactlyOnce}.
+     *
+     * <p>The bean's name is usually used for {@code @Lazy} and {@code @RefreshScope} beans too.
      */
     String name() default "";
 
@@ -62,6 +94,15 @@ public @interface LeaderOnly {
      * <p>Effects outside that transaction, such as a mail or a {@code REQUIRES_NEW} transaction, happen again with each
      * attempt. Startup fails if the guarantee cannot be given, for example without a {@code cron} or
      * {@code fixedRate} schedule.
+     *
+     * <p>With {@code @Retryable} or similar advice, each attempt has its own transaction and persistence context, and
+     * the successful one commits with the slot. If a {@code @Recover} method ignores the last failure, the slot is done
+     * without any writes of the attempts. A transaction timeout counts for each attempt, but from the second one on it
+     * does not limit Hibernate's loading and flushing.
+     *
+     * <p>If the method catches an error that has ended the transaction, such as a deadlock, the run fails and is
+     * repeated. Regente notices a statement that commits by itself by a row {@code regente-attempt-...} in
+     * {@code regente_slots}.
      */
     boolean exactlyOnce() default false;
 

@@ -17,6 +17,12 @@ package dev.regente.election.spring;
  * during the commit, as from a {@code BEFORE_COMMIT} listener, checks the token at once.
  *
  * <p>The transaction must use the application's only or {@code @Primary} {@code DataSource}. Thread-safe.
+ *
+ * <p>If the guard's row is deleted, one transaction fails, and the next one seals again if its token belongs to a
+ * leadership that is still valid.
+ *
+ * <p>A successor that has waited for twice the timeout gets a {@code DataAccessException}. The health indicator
+ * {@code electionJobs} is DOWN while a wait lasts longer than a second, and for up to a minute after it has failed.
  */
 public interface TransactionFence {
     /**
@@ -24,6 +30,12 @@ public interface TransactionFence {
      * token from {@link CurrentToken}, or else the token of this instance's current leadership. If a newer leader has
      * used the resource, this call or the commit throws {@link dev.regente.election.fencing.StaleTokenException}. After
      * a refusal the transaction is rolled back, even if the exception is caught.
+     *
+     * <p>In a read-only transaction, the call only stores the token. With H2 and MariaDB's driver, {@code readOnly} is
+     * only a hint and does not prevent writes, so there the token is checked at the commit too.
+     *
+     * <p>Where no transaction is left to fence, as in an {@code AFTER_COMMIT} listener with JPA, use the propagation
+     * {@code REQUIRES_NEW}.
      *
      * @param resource the name of the protected data, as in {@link dev.regente.election.fencing.JdbcGuard#of}; only one
      *     election or job group may use it

@@ -32,6 +32,9 @@ import java.util.function.Consumer;
  *
  * <p>Thread-safe. The callbacks {@link #onElected} and {@link #onRevoked} run at once, on the thread that changes the
  * leader and with the lock of this object held. An exception from a callback propagates to that thread.
+ *
+ * <p>Unlike a mock, the fake keeps its answers consistent: a mock's {@code tryAsLeader} does nothing, even if its
+ * {@code isLeader()} returns true.
  */
 public final class FakeElection implements LeaderElection {
     /** The fencing token that this node has in an election created by {@link #leading()}. */

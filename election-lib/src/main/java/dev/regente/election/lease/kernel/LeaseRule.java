@@ -10,11 +10,18 @@ import dev.regente.election.lease.LeaseStore;
  * term. A leader that gives up <i>releases</i> the row by writing it without a holder.
  */
 public enum LeaseRule {
-    /** Every write gives the row a new version number, even a write that only renews the leadership. */
+    /**
+     * Every write gives the row a new version number, even a write that only renews the leadership.
+     *
+     * <p>So a delayed write changes nothing, because the version that it expects is gone.
+     */
     OWN_VERSION,
     /**
      * A candidate chooses a term that is higher than every term it has seen, and not merely higher than the term in the
      * row.
+     *
+     * <p>A leader that hears of a higher term moves above it. Tokens therefore keep growing even if the store forgets
+     * some, as long as one candidate remembers them.
      */
     ABOVE_ALL_SEEN,
     /** A lease is measured from the moment at which the write was sent, not from the answer. */
@@ -27,6 +34,9 @@ public enum LeaseRule {
     /**
      * Before a candidate takes a row that another node holds, it waits for a whole lease, counted from when it first
      * saw the current version of the row.
+     *
+     * <p>It reads the row as soon as it misses the leader, which may have renewed just before it died. At the level
+     * {@code tokens} it does not wait: a closed connection or a silent leader is enough.
      */
     WHOLE_WAIT,
     /** A leader stops acting as the leader before it releases the row. */
@@ -41,6 +51,9 @@ public enum LeaseRule {
     /**
      * If the row is new or was reset, an earlier leader may still be acting. So at the safety level {@code leased}, a
      * candidate waits for a whole lease before it takes such a row.
+     *
+     * <p>The store gives the row the highest token that it knows, an unknown holder, and the longest lease that it
+     * remembers.
      */
     UNKNOWN_IS_HELD,
     /**

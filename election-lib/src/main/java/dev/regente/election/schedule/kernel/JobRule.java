@@ -29,7 +29,11 @@ public enum JobRule {
     LOCK_BEFORE_CLAIM,
     /** Change the lock's row with each heartbeat, so that waiting nodes see that the holder is alive. */
     HEARTBEAT_CHANGES_ROW,
-    /** Expire the lock after the heartbeat timeout of the holder, and not after the timeout of the waiting node. */
+    /**
+     * Expire the lock after the heartbeat timeout of the holder, and not after the timeout of the waiting node.
+     *
+     * <p>A node with a shorter timeout would otherwise take over between two heartbeats.
+     */
     LIMIT_OF_HOLDER,
     /** Leave the slot open when exactly-once work fails, so that it is retried. */
     FAILURE_LEAVES_OPEN,

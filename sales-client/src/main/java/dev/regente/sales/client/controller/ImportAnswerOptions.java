@@ -65,7 +65,7 @@ final class ImportAnswerOptions {
     @Option(
             names = "--guess",
             description = "Do not ask how to read an ambiguous file: ignore saved import options, and treat every"
-                    + " unrecognized line as a sale, as release 0.3 did. The imported total may be wrong.")
+                    + " unrecognized line as a sale. The imported total may be wrong.")
     private boolean guess;
 
     @Option(

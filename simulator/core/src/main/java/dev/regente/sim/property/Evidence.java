@@ -17,7 +17,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The {@link Subject}s that a run or a search has contained, or that its algorithm is known to produce. Not thread-safe. */
+/**
+ * The {@link Subject}s that a run or a search has contained, or that its algorithm is known to produce. Not
+ * thread-safe.
+ *
+ * <p>A fault hits nothing if it finds no node, link, message or disk write to act on. A link to a node that is down
+ * does not count, nor does a message that is lost anyway. A fault whose {@code when} denies a moment, such as
+ * {@code not elected(5)}, counts as idle too, because it waits for nothing. An expectation is not tested if:
+ *
+ * <ul>
+ *   <li>its subject is missing, such as a leader for {@code one-leader-at-a-time}, a follower for {@code one-view}, or
+ *       the {@code from} of a {@code leads-to};
+ *   <li>the run ends before its deadline, and it could still fail. For a {@code leads-to}, one earlier wait that has
+ *       ended is enough; if it waits for an election or a working cluster, that wait must have ended after the last
+ *       fault;
+ *   <li>it denies an event that the algorithm is not known to produce, as {@code not sent(ELECTON)} does. Of your own
+ *       kernel, the simulator knows what it did in the run, and the message records that its Java class declares;
+ *   <li>it denies a moment anywhere but under {@code always}, or all expectations are for other levels.
+ * </ul>
+ */
 public final class Evidence {
     private final Set<Subject> subjects = EnumSet.of(Subject.RUNNING_NODE);
     private final Set<String> messageTypes = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);

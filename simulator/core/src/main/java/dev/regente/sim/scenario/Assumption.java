@@ -14,11 +14,17 @@ public enum Assumption {
     NO_RESTART,
     /** Writes that were reported as durable are still there after a restart, unless the disk is replaced. */
     HONEST_DISK,
-    /** No disk is lost or replaced. */
+    /**
+     * No disk is lost or replaced.
+     *
+     * <p>With the algorithm {@code database}, only the database's disk counts, here and for {@link #HONEST_DISK}.
+     */
     NO_DISK_LOSS,
     /**
      * At no time does a majority of the voters have empty disks. In addition, if all voters have lost data at the same
      * time, then none of their disks is empty and each disk is a backup that was restored for the first time.
+     *
+     * <p>A voter that was never admitted counts as having an empty disk.
      */
     MAJORITY_OF_DISKS,
     /** No message is lost, whether in the network, on a cut link or through corruption. */
@@ -30,6 +36,8 @@ public enum Assumption {
     /**
      * Message delays are bounded and processes never pause. A node that is silent for the whole timeout has therefore
      * really crashed.
+     *
+     * <p>The bound is a quarter of the timeout, and an eighth for {@code ring} at {@code classic}.
      */
     SYNCHRONY,
     /**
@@ -42,9 +50,16 @@ public enum Assumption {
     /**
      * No fault has lost, damaged or held a message, or delayed one beyond the limit of guarantee L1, within the time that L1
      * allows for an election. Unlike the other assumptions, this one holds again after that time.
+     *
+     * <p>Unless the fault picks a type of message, a majority whose own links were spared must still have a leader.
      */
     NO_MESSAGE_FAULTS,
-    /** Clocks run within the bound on drift that the cluster is configured with. */
+    /**
+     * Clocks run within the bound on drift that the cluster is configured with.
+     *
+     * <p>No clock may jump or stand still. The library tolerates twice {@code clocks.drift}, and at least 1 %. Other
+     * algorithms tolerate no {@code drift-clock}.
+     */
     CLOCK_BOUND,
     /** No process is started with the id of another node by mistake. */
     OWN_IDENTITY,
