@@ -60,17 +60,19 @@ function withSiteLinks(page, text) {
   });
 }
 
-/** Returns the sections of docs/README.md, in the form of VitePress's sidebar. */
+/** Returns VitePress's sidebars: the maintainers' index beside their pages, and the users' index beside all others. */
 function sidebar() {
-  return sections(fs.readFileSync(`${root}/docs/README.md`, 'utf8'), '##');
+  const [manual, design] = ['docs', 'docs/internals'].map((directory) => sections(directory, fs.readFileSync(`${root}/${directory}/README.md`, 'utf8'), '##'));
+  stage('docs/README.md');
+  return {'/docs/internals/': design, '/docs/spec/': design, '/docs/traces/': design, '/election-lib/': design, '/CONTRIBUTING': design, '/': manual};
 }
 
 /** Returns each section that has this heading mark, with its listed pages and then its subsections. Only the guide is unfolded. */
-function sections(text, mark) {
+function sections(directory, text, mark) {
   return text.split(`\n${mark} `).slice(1).map((section) => {
     const listed = section.split('\n#')[0].matchAll(/^(?:-|\d+\.) \[(.*?)\]\((.*?)\)/gm);
-    const links = [...listed].map(([, text, link]) => ({text, link: `/${stage(path.posix.join('docs', link))}`}));
-    return {text: section.split('\n')[0], collapsed: !/^(Guide|For |Reference)/.test(section), items: [...links, ...sections(section, `${mark}#`)]};
+    const links = [...listed].map(([, text, link]) => ({text, link: `/${stage(path.posix.join(directory, link))}`}));
+    return {text: section.split('\n')[0], collapsed: !/^(Guide|For |Reference)/.test(section), items: [...links, ...sections(directory, section, `${mark}#`)]};
   });
 }
 

@@ -59,6 +59,7 @@ export default defineConfig({
     search: {provider: 'local', options: {detailedView: true, miniSearch: {searchOptions: {combineWith: 'AND', fuzzy: 0.1, boostDocument}}}},
     nav: [
       {text: 'Manual', link: '/docs/'},
+      {text: 'Design', link: '/docs/internals/'},
       {text: 'Playground', link: '/playground/index.html', target: '_blank'},
       {text: 'Javadoc', items: libraries.map((name) => ({text: name, link: `/api/${name}/index.html`, target: '_blank'}))},
       {text: 'Português', link: '/README.pt-BR'},

@@ -49,16 +49,21 @@ class DocsTest {
                 .doesNotHaveDuplicates();
     }
 
-    /** The list is also the navigation of the site. */
+    /** Users and maintainers have an index each. The two are also the navigation of the site. */
     @Test
-    void everyPageIsOnTheMap() throws IOException {
+    void everyPageIsInTheIndexOfItsReaders() throws IOException {
         Path docs = Checkout.ROOT.resolve("docs");
-        String map = Files.readString(docs.resolve("README.md"));
         assertThat(Checkout.files(".md").stream()
                         .map(page -> docs.relativize(page).toString().replace('\\', '/'))
                         .filter(name -> !name.matches("\\.\\./.*|[^/]*|labs/.*/.*|internals/adr/\\d.*")))
                 .isNotEmpty()
-                .allSatisfy(name -> assertThat(map).contains("(" + name + ")"));
+                .allSatisfy(name -> {
+                    boolean isDesign = name.matches("internals/(?!README).*|spec/.*|traces/.*");
+                    Path directory = isDesign ? docs.resolve("internals") : docs;
+                    String link =
+                            directory.relativize(docs.resolve(name)).toString().replace('\\', '/');
+                    assertThat(Files.readString(directory.resolve("README.md"))).contains("(" + link + ")");
+                });
     }
 
     @Test

@@ -89,7 +89,13 @@ class KubernetesFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubernetes-sales.yaml", "kubernetes-job.yaml", "../library/kubernetes.md"})
+    @ValueSource(
+            strings = {
+                "kubernetes-sales.yaml",
+                "kubernetes-job.yaml",
+                "kubernetes-majority.yaml",
+                "../library/kubernetes.md"
+            })
     void manifestFitsTheSchemaOfTheApi(String file) throws Exception {
         for (Object object : objects(file).toList()) {
             checkSchema(object);
@@ -140,7 +146,7 @@ class KubernetesFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubernetes-sales.yaml", "kubernetes-job.yaml", "../library/kubernetes.md"})
+    @ValueSource(strings = {"kubernetes-sales.yaml", "kubernetes-job.yaml", "kubernetes-majority.yaml"})
     void containersHaveNoMoreRightsThanTheyNeed(String file) throws IOException {
         List<Object> pods = objects(file)
                 .filter(each -> List.of("StatefulSet", "Job", "Pod").contains(get(each, "kind")))

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -37,9 +36,6 @@ import picocli.CommandLine.Model.OptionSpec;
 class ReferenceTest {
     private static final String MARK =
             "<!-- Generated: mvn -pl cli -am test -Dtest=ReferenceTest -Dregente.docs.rewrite=true -->\n";
-
-    /** The commands that run as services. Their options stand in files, which people read without the command at hand. */
-    private static final Set<String> WITH_OPTIONS = Set.of("regente run", "regente node", "regente server");
 
     private static void compare(String name, CharSequence generated) throws IOException {
         Path page = Checkout.ROOT.resolve("docs/reference").resolve(name);
@@ -64,8 +60,6 @@ class ReferenceTest {
     void commands() throws IOException {
         Map<String, CommandLine> all = Commands.byName();
         StringBuilder table = new StringBuilder("\n| command | purpose | subcommands |\n|---|---|---|\n");
-        StringBuilder sections = new StringBuilder();
-        Set<String> explained = new TreeSet<>();
         all.forEach((name, command) -> {
             String description = prose(
                     String.join(" ", command.getCommandSpec().usageMessage().description()));
@@ -77,11 +71,8 @@ class ReferenceTest {
                         .collect(joining(", "));
                 table.append("| `" + name + "` | " + firstSentence + " | " + subcommands + " |\n");
             }
-            if (WITH_OPTIONS.contains(name)) {
-                sections.append("\n## " + name + "\n\n" + description + "\n" + options(command, explained));
-            }
         });
-        compare("commands.md", table.append(sections));
+        compare("commands.md", table);
     }
 
     /** A longer label does not fit beside the command's name, and the help breaks it in the middle of a word. */
@@ -92,29 +83,6 @@ class ReferenceTest {
                 .extracting(argument ->
                         "Usage: " + command.getKey() + " [" + label(argument).replaceAll("[`\\\\]", "") + "]")
                 .allMatch(line -> line.length() <= 80));
-    }
-
-    /** Returns a table of the command's arguments. A row that an earlier table has explained becomes a mere name. */
-    private static String options(CommandLine command, Set<String> explained) {
-        StringBuilder table = new StringBuilder("\n| argument | meaning |\n|---|---|\n");
-        List<String> repeated = new ArrayList<>();
-        for (ArgSpec argument : command.getCommandSpec().args()) {
-            if (argument.hidden()
-                    || argument.inherited()
-                    || (argument instanceof OptionSpec it && (it.usageHelp() || it.versionHelp()))) {
-                continue;
-            }
-            String row = "| " + label(argument) + " | " + prose(String.join(" ", argument.description())) + " |\n";
-            if (explained.add(row) || argument.isPositional()) {
-                table.append(row);
-            } else {
-                repeated.add("`" + ((OptionSpec) argument).longestName() + "`");
-            }
-        }
-        return repeated.isEmpty()
-                ? table.toString()
-                : table + "\nIt also takes these options of [`regente run`](#regente-run): "
-                        + String.join(", ", repeated) + ".\n";
     }
 
     private static String label(ArgSpec argument) {

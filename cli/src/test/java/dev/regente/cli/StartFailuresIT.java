@@ -32,7 +32,7 @@ import picocli.CommandLine;
 
 /**
  * Every reason why a server does not start ends it with a message that names it, and with the status that {@code
- * docs/reference/command-line.md} promises: a supervisor starts it again after status 1, and never after status 2.
+ * docs/reference/commands.md} promises: a supervisor starts it again after status 1, and never after status 2.
  */
 class StartFailuresIT {
     /** Each cause with its exit status and a part of its message. */

@@ -28,6 +28,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Every {@linkplain Mutants mechanical mutant} of a reference solution loses points, or {@code harmless.txt} of its lab says
  * why it need not. The result for each mutant is written to {@code target/mutants}.
+ *
+ * <p>This test changes each Java reference solution in one place at a time: it removes a statement or an operand, fixes
+ * a condition, replaces an operator, a literal, a node or a duration, or scales a timer by four. It does not change the
+ * methods that the starter code provides, nor those that save the state. Every mutant that compiles is then graded with
+ * the seed of {@code lab test}.
+ *
+ * <p>{@code simulator/labs/src/test/resources/LAB/harmless.txt} lists each harmless mutant with the reason, and the
+ * build fails if any other mutant keeps all points. The first failed test of each mutant is written to
+ * {@code simulator/labs/target/mutants}. Without {@code regente.long}, the lab {@code log} is left out.
  */
 @Tag("slow")
 class MutationTest {
@@ -51,7 +60,7 @@ class MutationTest {
                         .lines()
                         .filter(line -> !line.isBlank() && !line.startsWith("#"))
                         .toList());
-        assertThat(HOME.resolve("docs/labs/grading.md"))
+        assertThat(HOME.resolve("docs/internals/verification.md"))
                 .content()
                 .contains("| %s | %d | %d | %d |"
                         .formatted(name, results.size(), results.size() - survivors.size(), survivors.size()));

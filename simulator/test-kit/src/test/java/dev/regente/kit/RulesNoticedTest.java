@@ -28,7 +28,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Measures the power of the generator: it must notice missing rules, although it gives the same scenarios to each. */
+/**
+ * Measures the power of the generator: it must notice missing rules, although it gives the same scenarios to each.
+ *
+ * <p>Only a scripted schedule finds the faults that these parts prevent: {@code MEMBERS_TAKE_TERM},
+ * {@code NO_VOTE_FOR_OLDER_MEMBERS}, {@code ONE_VOTER_AT_A_TIME}, {@code PEERS_REMEMBER}, {@code SHORTER_LEASE},
+ * {@code BARRIER_NEVER_SHORTENED}, {@code ABOVE_ALL_SEEN} and {@code ONE_ACKED_LEADER}. The first two count among the
+ * noticed ones only because the check of R15 is off without them.
+ */
 @Tag("slow")
 class RulesNoticedTest {
 
@@ -80,7 +87,7 @@ class RulesNoticedTest {
         assertThat(notice(quickScenarios().toList(), 15)).hasSizeGreaterThanOrEqualTo(15);
     }
 
-    /** Writes the table of {@code docs/benchmarks/search.md}. */
+    /** Writes the table of {@code docs/benchmarks/README.md}. */
     @Test
     @EnabledIfSystemProperty(named = "regente.long", matches = "true")
     void longChecksNoticeTwentyFiveRules() throws IOException {

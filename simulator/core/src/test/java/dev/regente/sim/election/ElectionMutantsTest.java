@@ -30,7 +30,7 @@ class ElectionMutantsTest {
     private static final int SEEDS = 4_000;
     private static final Map<Mutant, String> ROWS = new TreeMap<>();
 
-    /** The table of {@code docs/benchmarks/search.md}. */
+    /** The mutants of {@code docs/internals/verification.md}. */
     @AfterAll
     static void writeTable() throws IOException {
         Files.write(Path.of("target", "mutants.md"), ROWS.values());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures the simulator in a browser, for the table in docs/benchmarks/simulation.md. Needs an idle machine. */
+/** Measures the simulator in a browser, as docs/benchmarks/README.md says. Needs an idle machine. */
 @Tag("browser")
 @EnabledIfSystemProperty(named = "regente.long", matches = "true")
 class BrowserSpeedIT {

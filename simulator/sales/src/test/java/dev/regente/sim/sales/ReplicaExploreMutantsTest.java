@@ -125,8 +125,8 @@ class ReplicaExploreMutantsTest {
     }
 
     /**
-     * The rows of {@code docs/benchmarks/search.md}, with every strategy. {@code RESTART_ENDS_TERM} takes more than
-     * twenty million actions: {@link ReplicaMutantsTest} finds it.
+     * The mutants of {@code docs/internals/verification.md}, with every strategy. {@code RESTART_ENDS_TERM} takes more
+     * than twenty million actions: {@link ReplicaMutantsTest} finds it.
      */
     @Test
     @EnabledIfSystemProperty(named = "regente.long", matches = "true")

@@ -6,7 +6,7 @@ import dev.regente.sim.experiment.FlappingExperiment.LeaderChangeCounts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A principal that crashes and restarts again and again for ten minutes; see docs/benchmarks/simulation.md. */
+/** A principal that crashes and restarts again and again for ten minutes; see docs/benchmarks/README.md. */
 @Tag("slow")
 class FlappingTest {
     private static final String LEASED = "cluster.safety=leased";

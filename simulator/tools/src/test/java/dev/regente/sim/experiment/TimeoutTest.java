@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Heartbeats and their answers must fit into the timeout; see docs/benchmarks/simulation.md. */
+/** Heartbeats and their answers must fit into the timeout; see docs/benchmarks/README.md. */
 @Tag("slow")
 class TimeoutTest {
     private static final long MS = 1_000_000;

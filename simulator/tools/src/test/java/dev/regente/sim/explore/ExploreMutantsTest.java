@@ -42,7 +42,7 @@ class ExploreMutantsTest {
                 .isEmpty();
     }
 
-    /** The rows of {@code docs/benchmarks/search.md}, with every strategy. */
+    /** The mutants of {@code docs/internals/verification.md}, with every strategy. */
     @Test
     @EnabledIfSystemProperty(named = "regente.long", matches = "true")
     void everyMutantIsFoundBySomeStrategy() throws IOException {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Measures how short the run that reveals each removed rule becomes: see {@code docs/benchmarks/search.md}. */
+/** Measures how short the run that reveals each removed rule becomes: see {@code docs/internals/verification.md}. */
 @EnabledIfSystemProperty(named = "regente.long", matches = "true")
 class ShrunkMutantsTest {
     /** Their faults are not all in a scenario, so there is no run to shrink. */

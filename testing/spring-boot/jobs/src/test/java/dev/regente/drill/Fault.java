@@ -8,6 +8,9 @@ import java.util.Random;
 /**
  * One step of a drill. It hits the instance that runs the job, or that ran it last.
  *
+ * <p>A fault counts as "during a run" only if PostgreSQL shows the run's transaction as open after the process has been
+ * stopped. Otherwise the drill tries the next run.
+ *
  * @param moment from 0 to 1: how late in the run, or in the time between two runs, the fault begins
  */
 record Fault(Kind kind, double moment) {

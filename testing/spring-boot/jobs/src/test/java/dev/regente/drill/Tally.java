@@ -10,6 +10,8 @@ import java.util.List;
 /**
  * What the billing table holds for the scheduled runs of a drill.
  *
+ * <p>The time of a commit is PostgreSQL's commit timestamp. It includes the 0.5 s of work. Lost runs have none.
+ *
  * @param lost the runs without an invoice
  * @param doubled the runs with several invoices, once for each extra one
  * @param delays for each run with an invoice, the time from when it was due to its first commit; sorted
