@@ -243,4 +243,16 @@ class PeerClocksTest {
         measure(0, 0);
         assertThat(nodes.get(N1).compare().offsets().get(N2)).hasMillis(wallMillis - NOON);
     }
+
+    @Test
+    void clockCountsWhileItsNodeIsAMemberOrConnected() {
+        Node node = nodes.get(N1);
+        node.clocks.onLinkDown(N2);
+        node.clocks.setMembers(N2::equals);
+        assertThat(node.compare().offsets()).containsKeys(N2, N3);
+        node.clocks.onLinkDown(N3);
+        assertThat(node.compare().offsets()).containsKey(N2).doesNotContainKey(N3);
+        node.clocks.setMembers(peer -> false);
+        assertThat(node.compare().offsets()).doesNotContainKey(N2);
+    }
 }
