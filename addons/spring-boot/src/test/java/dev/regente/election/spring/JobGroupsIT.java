@@ -13,6 +13,7 @@ import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
+import dev.regente.election.tcp.LoopbackPorts;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -231,6 +232,19 @@ class JobGroupsIT {
                 : instances.start("a", List.of(Scheduling.class, Mail.class), majority);
         awaitRunOn("a");
         assertThat(groups(context).containsKey("mail")).isEqualTo(hasDatabase);
+    }
+
+    @Test
+    void witnessRunsAGroupOnlyUntilAnotherInstanceHasIt() throws Exception {
+        String peers = "regente.peers=" + LoopbackPorts.peers(2) + "/witness";
+        var witness = startMail("witness", "regente.database=false", peers, "regente.node=2");
+        awaitRunOn("witness");
+        assertThat(groups(witness)).containsKey("mail");
+        // Between voters, a single group never moves.
+        startMail("voter", "regente.database=false", peers, "regente.node=1");
+        awaitRunOn("voter");
+        await(() -> groups(witness).get("mail").explain().toString().contains("it is a witness"));
+        assertNoSlotRanTwice();
     }
 
     static class WithoutSchedule {

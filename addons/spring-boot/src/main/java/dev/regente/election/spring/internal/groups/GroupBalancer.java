@@ -36,10 +36,14 @@ final class GroupBalancer {
     /** A claim that is still unchanged after this many reads is ignored, because its instance may have died. */
     private static final int MAX_READS_OF_CLAIM = 4;
 
+    /** The load of every witness. It is so high that a witness claims no group, and that all others claim its groups. */
+    private static final long WITNESS_LOAD = 1_000_000;
+
     private final ElectionConfig config;
     private final @Nullable SlotStore store;
     private final JobGroup main;
     private final BooleanSupplier isEligible;
+    private final BooleanSupplier isWitness;
     private final List<BalancedGroup> groups = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread daemon = new Thread(task, "regente-job-groups");
@@ -53,11 +57,17 @@ final class GroupBalancer {
      * @param store holds the offers and claims. No group moves if it is null, or a custom store that does not accept
      *     additional rows
      */
-    GroupBalancer(ElectionConfig config, @Nullable SlotStore store, JobGroup main, BooleanSupplier isEligible) {
+    GroupBalancer(
+            ElectionConfig config,
+            @Nullable SlotStore store,
+            JobGroup main,
+            BooleanSupplier isEligible,
+            BooleanSupplier isWitness) {
         this.config = config;
         this.store = store;
         this.main = main;
         this.isEligible = isEligible;
+        this.isWitness = isWitness;
         if (store != null && store.keepsRunsApart()) {
             long lease = config.lease().toNanos();
             var unused = thread.scheduleWithFixedDelay(
@@ -87,6 +97,9 @@ final class GroupBalancer {
     }
 
     private long computeLoad() {
+        if (isWitness.getAsBoolean()) {
+            return WITNESS_LOAD;
+        }
         return groups.stream().filter(BalancedGroup::countsTowardsLoad).count()
                 + (main.isUsed() && main.isLeader() ? 1 : 0);
     }
@@ -199,7 +212,9 @@ final class GroupBalancer {
                 if (!work.runningWorkNames().isEmpty() || !lead.isValid()) {
                     return false;
                 }
-                LOG.info("the job group {} moves to an instance that leads fewer groups", election.name());
+                LOG.info(
+                        "the job group {} moves to an instance that leads fewer groups or is no witness",
+                        election.name());
                 work.pauseForRestOf(lead);
                 election.stepDown(Duration.ZERO);
                 return true;

@@ -4,6 +4,7 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionNode;
 import dev.regente.election.ElectionStartException;
 import dev.regente.election.LeaderElection;
+import dev.regente.election.NamedElectionBuilder;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.spring.internal.config.SettingException;
 import java.time.Duration;
@@ -126,17 +127,23 @@ public final class JobGroups {
         if (!group.isUsed() || elections.containsKey(name)) {
             return;
         }
+        GroupNodeFactory factory = factories.get();
         if (balancer == null) {
             try {
                 getOrBuildNode().start();
             } catch (ElectionStartException e) {
                 throw new IllegalStateException("the elections of job groups could not start: " + e.getMessage(), e);
             }
-            balancer = new GroupBalancer(node.config(), stores.get(), main, factories.get()::wasEligible);
+            balancer = new GroupBalancer(node.config(), stores.get(), main, factory::wasEligible, factory::isWitness);
         }
         group.runningWork().resume();
-        Election election =
-                node.election(name).onElected(lead -> onElected.accept(group)).open();
+        NamedElectionBuilder builder = node.election(name).onElected(lead -> onElected.accept(group));
+        if (factory.hasRoles()) {
+            WitnessStandby standby =
+                    new WitnessStandby(name, node.config().lease(), factory::isWitness, System::nanoTime);
+            builder.eligibleWhen(standby::check).onLeaderChanged(standby::onLeaderChanged);
+        }
+        Election election = builder.open();
         election.control().waitFor(group);
         elections.put(name, election);
         balancer.add(election, group);
