@@ -20,7 +20,7 @@ public record VotingState(Kind kind, String description) {
         STARTING,
         /** The node's event loop has stood still for seconds, so its last known state no longer counts. */
         NOT_RESPONDING,
-        /** The node looks for its cluster, waits to be added to it, or has given way to another one. */
+        /** The node looks for its cluster, waits to be added to it, has given way to another one, or has missed its restart. */
         OUTSIDE_CLUSTER,
         /** Its data directory is new, and it waits to hear from the other voters. This is normal on a first start. */
         NEW_DISK,
