@@ -38,6 +38,11 @@ final class CompositeMetrics implements ElectionMetrics, ElectionMeter.Listener 
     }
 
     @Override
+    public void numberAssigned(int node) {
+        forwardToAll(metrics -> metrics.numberAssigned(node));
+    }
+
+    @Override
     public void electionBegan(String cause) {
         forwardToAll(metrics -> metrics.electionBegan(cause));
     }

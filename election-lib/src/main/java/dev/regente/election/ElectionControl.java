@@ -113,13 +113,16 @@ public final class ElectionControl {
         return driver == null ? Optional.empty() : driver.loop().certificateExpiry();
     }
 
-    /** Returns the members that this node knows, each with its address. Another node may know a newer list. */
+    /**
+     * Returns the members that this node knows, each with its address, and with the role and priority that count in the
+     * election. Another node may know a newer list.
+     */
     public Map<Roster.Member, String> members() {
         Map<Roster.Member, String> members = new LinkedHashMap<>();
         ElectionDriver driver = local.last;
+        Roster roster = driver == null ? local.config().roster() : driver.electionRoster();
         (driver == null ? local.config().members() : driver.members())
-                .forEach(each ->
-                        members.put(new Roster.Member(each.id(), each.role(), each.priority()), each.address()));
+                .forEach(each -> members.put(each.findIn(roster), each.address()));
         return members;
     }
 

@@ -14,6 +14,9 @@ public interface ElectionMetrics {
     /** Metrics that ignore all calls. */
     ElectionMetrics NONE = new ElectionMetrics() {};
 
+    /** Called with the number that a lease store has given this node, at each start and before the other calls. */
+    default void numberAssigned(int node) {}
+
     /**
      * Called when this node no longer knows a leader, which is when an election begins from its point of view.
      *

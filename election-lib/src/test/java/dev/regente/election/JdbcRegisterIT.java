@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.fencing.JdbcGuard;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.observe.JfrMetrics;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,5 +91,32 @@ class JdbcRegisterIT {
 
     private void assertRefused(UnaryOperator<ElectionBuilder> setting, String begin) {
         assertThatThrownBy(() -> setting.apply(builder()).build()).hasMessageStartingWith(begin);
+    }
+
+    @Test
+    void flightRecorderGetsTheAssignedNumberAndADepartedClockIsForgotten(@TempDir Path directory) throws Exception {
+        TestDatabase own = new TestDatabase("jdbc:h2:mem:numbers;DB_CLOSE_DELAY=-1");
+        JdbcRegister quick = JdbcRegister.of(own.source()).withInterval(Duration.ofMillis(50));
+        Election first = start(builder().register(quick));
+        Path file = directory.resolve("recording.jfr");
+        try (Recording recording = new Recording()) {
+            recording.start();
+            Election second = start(builder().register(quick).metrics(new JfrMetrics(0)));
+            NodeId id = second.config().self();
+            awaitState(first, each -> each.clocks().offsets().containsKey(id));
+            second.close();
+            awaitState(first, each -> !each.clocks().offsets().containsKey(id));
+            recording.dump(file);
+            assertThat(RecordingFile.readAllEvents(file))
+                    .anyMatch(event -> event.hasField("node") && event.getInt("node") == id.number());
+        }
+    }
+
+    @Test
+    void priorityWithoutConnectionsIsReported() {
+        ElectionBuilder builder = builder().priority(9);
+        assertThat(builder.build().config().advice()).isEmpty();
+        builder.register(JdbcRegister.of(database.source()).withoutPort());
+        assertThat(builder.build().config().advice()).singleElement().asString().contains("priority has no effect");
     }
 }

@@ -35,7 +35,7 @@ public final class EventLog implements Consumer<ElectionEvent>, AutoCloseable {
      * Opens a log, and appends to an existing file.
      *
      * @param file the file to write; its directory is created if it does not exist
-     * @param self the number of the node
+     * @param self the number of the node; 0 if a lease store assigns it
      * @param mostBytes the maximum size of each file, at least {@link #LEAST_BYTES}
      * @param keep the number of older files to keep, 0 to 1000
      * @throws IOException if the file cannot be written

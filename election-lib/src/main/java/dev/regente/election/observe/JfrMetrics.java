@@ -21,12 +21,12 @@ import jdk.jfr.Timespan;
  */
 @SuppressWarnings("UnusedVariable") // the flight recorder reads the fields of its events
 public final class JfrMetrics implements ElectionMetrics {
-    private final int node;
+    private volatile int node;
 
     /**
      * Creates the metrics of one node of a process.
      *
-     * @param node the number of the node, which is added to each event
+     * @param node the number of the node, which is added to each event; 0 if a lease store assigns it
      */
     public JfrMetrics(int node) {
         this.node = node;
@@ -143,6 +143,11 @@ public final class JfrMetrics implements ElectionMetrics {
     private void commit(NodeEvent event) {
         event.node = node;
         event.commit();
+    }
+
+    @Override
+    public void numberAssigned(int number) {
+        node = number;
     }
 
     @Override

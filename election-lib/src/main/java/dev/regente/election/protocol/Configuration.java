@@ -65,6 +65,11 @@ public record Configuration(long term, long version, List<Member> members, Histo
         public boolean votes() {
             return role != Role.OBSERVER;
         }
+
+        /** Returns this voter with the role and priority that it has in {@code election}, and any other member as it is. */
+        public Roster.Member findIn(Roster election) {
+            return votes() && election.votes(id) ? election.member(id) : new Roster.Member(id, role, priority);
+        }
     }
 
     /** Identifies a configuration. Ids are ordered by term, then by version. */

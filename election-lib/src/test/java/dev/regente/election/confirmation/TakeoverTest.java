@@ -86,6 +86,7 @@ class TakeoverTest {
     @Test
     void leaderTransfersToANodeThatHasFollowedWithoutAGap() {
         node.lead();
+        node.ask(new ElectionAsk.Learn(new Roster.Member(NodeId.of(2), Roster.Role.VOTER, 9)));
         node.acknowledge(2, 1);
         for (int beat = 1; beat <= 42; beat++) {
             node.fire(Leader.HEARTBEAT);
@@ -151,6 +152,7 @@ class TakeoverTest {
 
     @Test
     void leaderMakesANodeWaitLongerWhoseLeadershipWasShort() {
+        node.ask(new ElectionAsk.Learn(new Roster.Member(NodeId.of(1), Roster.Role.VOTER, 9)));
         node.heartbeat(1, 1);
         node.receive(1, new HandOff(1, 2));
         node.receive(1, new VoteGranted(1, 2));

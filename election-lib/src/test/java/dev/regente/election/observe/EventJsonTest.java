@@ -51,4 +51,12 @@ class EventJsonTest {
                 .contains("\"reason\":\"odd, text=a\\\"b\\\\c\\u000ad\\u0001é\"")
                 .doesNotContain("\n");
     }
+
+    @Test
+    void numberThatALeaseStoreAssignsIsTakenAtEachStart() {
+        EventJson late = new EventJson(0);
+        assertThat(late.line(event(Kind.ELECTED, 4, 8, ""))).contains("\"node\":4,\"leader\":4");
+        assertThat(late.line(event(Kind.STARTED, 6, 0, ""))).contains("\"node\":6");
+        assertThat(late.line(event(Kind.LEADER, 2, 9, ""))).contains("\"node\":6,\"leader\":2");
+    }
 }

@@ -137,4 +137,20 @@ class ElectionMetersIT {
     private double isLeader(String name) {
         return registry.get("regente.is.leader").tags("election", name).gauge().value();
     }
+
+    @Test
+    void assignedNumberGetsAClockGauge() {
+        try (Election election = Election.builder("orders")
+                .node(1)
+                .peers("1=127.0.0.1:0")
+                .volatileData()
+                .build()) {
+            meters.watch(election);
+            meters.numberAssigned(7);
+            assertThat(registry.find("regente.clock.offset.seconds")
+                            .tag("clock", "n7")
+                            .gauge())
+                    .isNotNull();
+        }
+    }
 }
