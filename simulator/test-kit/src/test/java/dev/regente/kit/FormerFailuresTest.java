@@ -48,6 +48,7 @@ class FormerFailuresTest {
                 187647694, // four preferred nodes return one after the other
                 289891097, // a new node has met the lost disk of the leader, and ignores its successor
                 700032660, // a lost disk and a late starter form a cluster
+                1798880786, // likewise, but the lost disk had failed to store its admission
                 700040251, // a vote for a successor that has never stored the term
                 700052063, // four late renewals of a lease in a row
                 602510581 // an election on a network that loses or delays every seventh message

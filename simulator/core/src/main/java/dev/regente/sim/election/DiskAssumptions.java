@@ -96,9 +96,22 @@ final class DiskAssumptions implements Checker {
         long fresh = firstVoters.stream()
                 .filter(each -> !wasAdmitted(readRecord(each, world)))
                 .count();
-        if (record.isEmpty() && wasAdmitted(atCrash.get(node)) && 2 * fresh > firstVoters.size()) {
+        boolean hasFounded = wasAdmitted(atCrash.get(node))
+                || (!disturbances.predatesRelease012 && isKnownToAdmittedVoter(node, world));
+        if (record.isEmpty() && hasFounded && 2 * fresh > firstVoters.size()) {
             mayFoundAgain.put(node, fresh);
         }
+    }
+
+    /** A peer may have founded the cluster with a disk that was lost before it had stored its own admission. */
+    private boolean isKnownToAdmittedVoter(NodeId node, World world) {
+        return firstVoters.stream()
+                .map(peer ->
+                        world.isUp(peer) && world.kernel(peer, ElectionProgram.PART) instanceof ElectionKernel kernel
+                                ? Optional.of(kernel.termRecord())
+                                : readRecord(peer, world))
+                .anyMatch(record -> wasAdmitted(record)
+                        && !record.orElseThrow().listPeerDisks(node::equals).isEmpty());
     }
 
     private void checkSecondCluster(NodeId node, ElectionKernel kernel, World world) {

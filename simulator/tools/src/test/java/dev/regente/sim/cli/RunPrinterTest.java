@@ -53,6 +53,21 @@ class RunPrinterTest extends CommandTest {
         assertThat(out.toString().lines()).last().isEqualTo(line);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        en | all held;                       | ; not judged: L2 (the network loses, damages or delays messages)
+        pt | todas as verificações passaram; | ; sem avaliação: L2 (a rede perde, corrompe ou atrasa mensagens)
+        """)
+    void lastLineEndsWithL2IfTheLeaderKeptChanging(String language, String start, String end) throws Exception {
+        Path scenario = Files.writeString(
+                directory.resolve("a.yaml"),
+                "{ cluster: { nodes: 3, down: [1] }, network: { latency: 150ms, loss: 5% } }");
+
+        assertThat(sim("run", "--strict", "--lang=" + language, scenario.toString()))
+                .isZero();
+        assertThat(out.toString().lines()).last().asString().startsWith(start).endsWith(end);
+    }
+
     @Test
     void findingIsToldOnce() {
         assertThat(sim("run", "a-slow-clock-stretches-a-lease")).isZero();

@@ -50,7 +50,11 @@ class ReleasedRunsTest {
                 "0.10/removal-of-the-leader",
                 "0.10/slow-preferred-leader",
                 "0.10/small-faults",
-                "0.10/transfer-to-stopped-follower"
+                "0.10/transfer-to-stopped-follower",
+                "0.11/answer-at-the-timeout",
+                "0.11/founder-with-failed-disk",
+                "0.11/late-admission",
+                "0.11/slow-link-and-late-messages"
             })
     void recordedRunReplays(String name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
