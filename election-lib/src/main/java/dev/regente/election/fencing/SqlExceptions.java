@@ -1,13 +1,19 @@
 package dev.regente.election.fencing;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Explains a driver's exception without changing its class, SQL state or error code, on which callers may depend. */
 final class SqlExceptions {
+    /** H2's exceptions take a message, a statement, an SQL state, an error code, a cause and the server's stack. */
+    private static final List<Class<?>> H2_PARAMETERS =
+            List.of(String.class, String.class, String.class, int.class, Throwable.class, String.class);
+
     private SqlExceptions() {}
 
     /**
@@ -33,9 +39,13 @@ final class SqlExceptions {
             if (Arrays.equals(types, new Class<?>[] {String.class, String.class, int.class})) {
                 return withCause(constructor.newInstance(message, e.getSQLState(), e.getErrorCode()), e);
             }
+            if (List.of(types).equals(H2_PARAMETERS)) {
+                return (SQLException)
+                        constructor.newInstance(message, null, e.getSQLState(), e.getErrorCode(), e, null);
+            }
             if (types.length == 2 && types[0] == String.class && types[1].isEnum()) {
-                // PostgreSQL's driver takes the SQL state as a constant of its own.
-                for (Object state : types[1].getEnumConstants()) {
+                // PostgreSQL's driver takes the SQL state as a constant of its own, and SQLite's its result code.
+                for (Object state : findPossibleConstants(e, types[1])) {
                     SQLException copy = withCause(constructor.newInstance(message, state), e);
                     if (Objects.equals(copy.getSQLState(), e.getSQLState())) {
                         return copy;
@@ -44,6 +54,16 @@ final class SqlExceptions {
             }
         }
         return null;
+    }
+
+    /** Returns the constant that {@code e} holds if it has a getter for it, and otherwise all constants of the type. */
+    private static Object[] findPossibleConstants(SQLException e, Class<?> type) throws ReflectiveOperationException {
+        for (Method getter : e.getClass().getMethods()) {
+            if (getter.getReturnType() == type && getter.getParameterCount() == 0) {
+                return new Object[] {getter.invoke(e)};
+            }
+        }
+        return type.getEnumConstants();
     }
 
     private static SQLException withCause(Object copy, SQLException cause) {

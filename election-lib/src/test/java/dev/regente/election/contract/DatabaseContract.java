@@ -68,6 +68,13 @@ abstract class DatabaseContract {
     }
 
     @Nested
+    class Order extends OrderContract {
+        Order() {
+            super(DatabaseContract.this::database);
+        }
+    }
+
+    @Nested
     class Pauses extends PauseContract {
         Pauses() {
             super(DatabaseContract.this::database);

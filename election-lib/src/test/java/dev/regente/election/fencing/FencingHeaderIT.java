@@ -1,5 +1,6 @@
 package dev.regente.election.fencing;
 
+import static dev.regente.support.Concurrently.runOnThreads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -10,9 +11,11 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,19 +23,22 @@ import org.junit.jupiter.api.Test;
 /** The example of {@code docs/library/fencing.md} for a resource behind HTTP. */
 class FencingHeaderIT {
     private final FencingGuard guard = new MemoryGuard("the mailbox");
-    private final List<String> stored = new ArrayList<>();
+    private final List<String> stored = new CopyOnWriteArrayList<>();
+    private final ExecutorService handlers = Executors.newCachedThreadPool();
     private HttpServer server;
 
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/mail", this::handle);
+        server.setExecutor(handlers);
         server.start();
     }
 
     @AfterEach
     void stop() {
         server.stop(0);
+        handlers.shutdown();
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -59,6 +65,13 @@ class FencingHeaderIT {
         assertThat(send("four", "nonsense")).isEqualTo(400);
         assertThat(send(null, "nobody")).isEqualTo(428);
         assertThat(stored).containsExactly("first", "second");
+    }
+
+    @Test
+    void threadsOfOneLeaderAreAllAccepted() throws Exception {
+        runOnThreads(3, thread -> assertThat(send(FencingHeader.format(3), "mail " + thread))
+                .isEqualTo(204));
+        assertThat(stored).containsExactlyInAnyOrder("mail 0", "mail 1", "mail 2");
     }
 
     private int send(String token, String body) {

@@ -16,6 +16,9 @@ package dev.regente.election.spring;
  * fence takes no lock until the commit, so the transaction may be idle for any length of time before it commits. A call
  * during the commit, as from a {@code BEFORE_COMMIT} listener, checks the token at once.
  *
+ * <p>The fence does not order transactions, so yours must lock what it reads. Do not mix it with the methods of {@link
+ * dev.regente.election.fencing.JdbcGuard} that lock first.
+ *
  * <p>The transaction must use the application's only or {@code @Primary} {@code DataSource}. Thread-safe.
  *
  * <p>If the guard's row is deleted, one transaction fails, and the next one seals again if its token belongs to a

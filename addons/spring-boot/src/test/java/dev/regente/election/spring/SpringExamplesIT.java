@@ -1,6 +1,7 @@
 package dev.regente.election.spring;
 
 import static dev.regente.support.Await.await;
+import static dev.regente.support.Concurrently.runOnThreads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.billing.BillingApplication;
@@ -34,7 +35,7 @@ import org.springframework.transaction.annotation.Transactional;
 class SpringExamplesIT {
     static final List<String> RAN = new CopyOnWriteArrayList<>();
 
-    private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+    private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=300000";
     private final JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
 
     /** Named one by one, because this module has the health indicators of both Spring Boot 3 and 4 on its class path. */
@@ -59,6 +60,7 @@ class SpringExamplesIT {
                 .web(WebApplicationType.NONE)
                 .properties("spring.application.name=orders", "spring.datasource.url=" + url)
                 .properties("regente.database=true", "regente.bind=127.0.0.1:0", "regente.lease=5m")
+                .properties("regente.fence-timeout=2m")
                 .run();
     }
 
@@ -73,14 +75,14 @@ class SpringExamplesIT {
                     .inCluster("orders")
                     .replace(job, null, new Slot(Instant.now().minus(Duration.ofHours(25)), 1, true));
         }
-        jdbc.execute("CREATE TABLE orders AS SELECT 7 AS id, FALSE AS shipped");
+        jdbc.execute("CREATE TABLE orders AS SELECT X AS id, FALSE AS shipped FROM SYSTEM_RANGE(0, 3)");
         try (var context = start(
                 Scheduling.class, NightlyReports.class, Newsletters.class, HourlyBilling.class, Shipments.class)) {
             await(() -> RAN.containsAll(List.of("nightly", "mail")), RAN::toString);
             awaitInvoice();
-            context.getBean(Shipments.class).ship(7);
+            runOnThreads(4, context.getBean(Shipments.class)::ship);
         }
-        assertThat(jdbc.queryForObject("SELECT shipped FROM orders", Boolean.class))
+        assertThat(jdbc.queryForObject("SELECT EVERY(shipped) FROM orders", Boolean.class))
                 .isTrue();
     }
 
