@@ -184,6 +184,19 @@ final class JobReporter implements JobEventListener {
     }
 
     @Override
+    public void onRunsPresumedDone(Instant first, Instant until, int count) {
+        LOG.warn(
+                "{}: {}{} scheduled run(s) are dropped, from {} until {}. The job had no row in the store, and"
+                        + " this instance was not polling then, so it cannot know whether they ran elsewhere. If their work"
+                        + " is still needed, start it yourself. Call runDue every second from the start, on all instances",
+                job,
+                count < DueSlots.MAX_COUNTED ? "" : "at least ",
+                count,
+                first,
+                until);
+    }
+
+    @Override
     public void onRunsMissed(int count) {
         notifyListener(it -> it.missed(job, count));
     }

@@ -2,9 +2,11 @@ package dev.regente.election.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.runtime.CapturedLog;
 import dev.regente.election.schedule.SlotStore.Slot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,5 +106,30 @@ class VanishedRowTest {
         nodes.store.rows.put("job", new Slot(Instant.ofEpochSecond(60), 1, true));
         nodes.at(180).poll(1);
         assertThat(nodes.ran).containsExactly("n1 120", "n1 180");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 74, 0", "2, 75, 1", "2, 195, 3", "1, 194, 0", "1, 255, 2"})
+    void slotsThatTheRuleOf15SecondsDropsAreLoggedOnceButNotCountedAsMissed(int node, int poll, int dropped)
+            throws Exception {
+        nodes.at(0).deployWithoutPoll(2, Schedule.every(Duration.ofMinutes(1)));
+        AtomicInteger missed = new AtomicInteger();
+        nodes.jobs.get(node).listener(new JobListener() {
+            @Override
+            public void missed(String job, int count) {
+                missed.addAndGet(count);
+            }
+        });
+        nodes.store.rows.clear();
+        nodes.lead(node, 2);
+        try (CapturedLog log = new CapturedLog(JobReporter.class, "LOG")) {
+            nodes.at(poll).poll(node);
+            nodes.at(poll + 1).poll(node);
+            assertThat(log.lines)
+                    .filteredOn(line -> line.contains("dropped"))
+                    .hasSize(Math.min(1, dropped))
+                    .allMatch(line -> line.startsWith("warn: job: " + dropped + " scheduled run"));
+        }
+        assertThat(missed).hasValue(0);
     }
 }

@@ -23,6 +23,12 @@ public interface JobEventListener {
     /** Called when the job's row had vanished, and this node has written it again as it last saw it. */
     default void onRowRecreated(Run known) {}
 
+    /**
+     * Called when a job without a row drops the slots from {@code first} to {@code until}, both inclusive. They do not
+     * count as missed, because another node may have run them.
+     */
+    default void onRunsPresumedDone(Instant first, Instant until, int count) {}
+
     /** Called when slots will never run. */
     default void onRunsMissed(int count) {}
 
