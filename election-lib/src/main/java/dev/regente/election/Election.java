@@ -203,10 +203,16 @@ public final class Election implements LeaderElection, AutoCloseable {
      * to expire. If this election belongs to an {@link ElectionNode}, that node continues with its other elections.
      *
      * <p>This method first waits for a {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task} and for running
-     * scheduled jobs, even if the lease is lost; they share the task's limit, and no further run begins. It then waits up to 5 seconds for the election to stop. Unless it is called from a callback, it waits
+     * scheduled jobs, even if the lease is lost; see {@link ElectionBuilder#jobStopTimeout} for the limit.
+     * It then waits up to 5 seconds for the election to stop. Unless it is called from a callback, it waits
      * up to 5 more seconds for the callbacks. It waits even if the calling thread is interrupted. Afterwards this node
      * does not lead, and no callback starts except a pending {@code onRevoked}. May be called more than once; a call
      * before {@link #start} prevents the start.
+     *
+     * <p>While it waits for a job, this node keeps the leadership, so <b>no node runs the task or begins another job</b>. Let
+     * a long job watch {@link Lead#isLeaving}, or call {@code handOff().join()} first, so that a successor takes over the
+     * other work at once. The price of that transfer: once the successor has sealed a guard, the running job's fenced
+     * writes are refused, even if the job ends within the limit.
      *
      * <p>If a job, the task or one of its stop hooks calls this method, neither the call nor the successor waits for
      * that caller, because the call would wait for itself.

@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
@@ -9,11 +10,14 @@ import dev.regente.election.schedule.SlotStore;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -114,7 +118,11 @@ class JobShutdownIT {
             close = ending.equals("node") ? many::close : election::close;
         }
         CompletableFuture<Void> run = beginRun(createBlockingJob());
+        Lead lead = election.lead().orElseThrow();
+        assertThat(lead.isLeaving()).isFalse();
         CompletableFuture<Void> closed = beginClose(close);
+        assertThat(lead.isLeaving()).isTrue();
+        assertThat(lead.isStopRequested()).isFalse();
         assertThat(election.isLeader()).isTrue();
         assertThat(closed).isNotDone();
         mayEnd.release();
@@ -122,6 +130,52 @@ class JobShutdownIT {
         assertThat(store.rows.get("report").done()).isTrue();
         await(run::isDone);
         assertThat(runs).hasValue(1);
+    }
+
+    @Test
+    void runThatThrowsOnLeavingIsRepeatedUnderAClearFlag() throws Exception {
+        start(builder());
+        Lead first = election.lead().orElseThrow();
+        List<Instant> slots = new CopyOnWriteArrayList<>();
+        ScheduledJob job = createJob("report", store, (slot, token) -> {
+                    slots.add(slot);
+                    if (runs.incrementAndGet() == 1) {
+                        await(first::isLeaving);
+                        throw new InterruptedException("work remains");
+                    }
+                })
+                .repeatsInterrupted();
+        var unused = beginRun(job);
+        election.stop();
+        assertThat(store.rows.get("report").done()).isFalse();
+
+        election.start();
+        await(() -> job.runDue(election) > 0);
+        assertThat(slots.get(1)).isEqualTo(slots.get(0));
+        assertThat(election.lead().orElseThrow().isLeaving()).isFalse();
+        assertThat(first.isLeaving()).isTrue();
+        assertThatThrownBy(first::markLeaving).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void jobStopTimeoutBoundsJobsButNotTheTask() throws Exception {
+        start(builder().jobStopTimeout(Duration.ZERO).whileLeader(lead -> {}));
+        CompletableFuture<Void> run = beginRun(createBlockingJob());
+        await(inBackground(election::close)::isDone);
+        assertThat(run).isNotDone();
+        assertThat(election.local().state.callbacks.taskLimit()).isEqualTo(Callbacks.TASK_LIMIT);
+    }
+
+    @Test
+    void limitOfWhileLeaderOverridesJobStopTimeout() throws Exception {
+        start(builder().whileLeader(lead -> {}, Duration.ofSeconds(2)).jobStopTimeout(Duration.ofDays(1)));
+        CompletableFuture<Void> run = beginRun(createBlockingJob());
+        CompletableFuture<Void> closed = inBackground(election::close);
+        await(() -> {
+            clock.addAndGet(Duration.ofSeconds(1).toNanos());
+            return closed.isDone();
+        });
+        assertThat(run).isNotDone();
     }
 
     @Test
@@ -156,11 +210,14 @@ class JobShutdownIT {
     void stepDownDoesNotWaitButALaterCloseDoes() throws Exception {
         start(builder());
         var unused = beginRun(createBlockingJob());
+        Lead lost = election.lead().orElseThrow();
         election.stepDown(SingleNode.LEASE);
         await(() -> !election.isLeader());
+        assertThat(lost.isLeaving()).isFalse();
         Thread closer = new Thread(election::close);
         closer.start();
         await(() -> Arrays.toString(closer.getStackTrace()).contains("RunningJobs.awaitEnd"));
+        assertThat(lost.isLeaving()).isTrue();
         mayEnd.release();
         await(() -> !closer.isAlive());
         assertThat(store.rows.get("report").done()).isTrue();

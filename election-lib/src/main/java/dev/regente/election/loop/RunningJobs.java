@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ public final class RunningJobs {
     /** The threads that are closing or stopping the election. */
     private final List<Thread> leaving = new ArrayList<>();
 
+    private AtomicBoolean leavingFlag = new AtomicBoolean();
+
     /** Returns the jobs of the election that has granted {@code lead}, or null if that is no real election. */
     public static @Nullable RunningJobs find(Object lead) {
         return BY_LEADERSHIP.get(lead);
@@ -29,6 +32,11 @@ public final class RunningJobs {
     /** Lets {@link #find} return this object for a new leadership. */
     public void attachTo(Object lead) {
         BY_LEADERSHIP.put(lead, this);
+    }
+
+    /** Returns the flag that the current or next {@link #pause} sets. It is never cleared, because a run may outlast the pause. */
+    public synchronized AtomicBoolean leavingFlag() {
+        return leavingFlag;
     }
 
     /** Records that this thread runs the job until {@link #end}. Returns false instead if the node is leaving. */
@@ -49,11 +57,15 @@ public final class RunningJobs {
     /** Lets no run begin until {@link #resume}. Meanwhile nobody waits for a run on the thread {@code requester}. */
     public synchronized void pause(Thread requester) {
         leaving.add(requester);
+        leavingFlag.set(true);
     }
 
     /** Ends one pause. */
     public synchronized void resume(Thread requester) {
         leaving.remove(requester);
+        if (leaving.isEmpty()) {
+            leavingFlag = new AtomicBoolean();
+        }
     }
 
     /** Returns the names of the running jobs, except those that are themselves waiting for the node to leave. */

@@ -55,7 +55,8 @@ public final class JobLock {
     }
 
     /**
-     * Blocks until no other run is in progress, and does the work on this thread.
+     * Blocks until no other run is in progress, and does the work on this thread. An election's {@code close()}
+     * does not wait for this work, so wait for it yourself before you close the election.
      *
      * @param mayRun the condition for running, which is checked while waiting and again just before the work starts
      * @return false if {@code mayRun} returned false, in which case the work was not started
@@ -83,6 +84,7 @@ public final class JobLock {
 
     /**
      * Does the work on this thread if no other run is in progress. Otherwise returns false without waiting.
+     * As with {@link #run}, an election's {@code close()} does not wait for this work.
      *
      * <p>Call this method about once a second, so that it notices in time when the lock's holder has stopped sending
      * heartbeats. The calls add up how long they have seen no heartbeat, and take over the lock when that sum reaches

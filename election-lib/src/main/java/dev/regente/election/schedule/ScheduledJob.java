@@ -51,6 +51,9 @@ import org.jspecify.annotations.Nullable;
  * this, and skips the slot or {@linkplain #repeatsInterrupted repeats} it. Writes to the database that stores the slots
  * are committed exactly once if the job is created by {@link #exactlyOnce} or {@link #inTransaction}.
  *
+ * <p>A shutdown waits for a running job, and the leader's other work stops meanwhile. So a long run should watch {@link
+ * Lead#isLeaving}; {@link dev.regente.election.Election#close} shows an alternative.
+ *
  * <p>Thread-safe.
  */
 public final class ScheduledJob {
@@ -113,7 +116,8 @@ public final class ScheduledJob {
     @FunctionalInterface
     public interface Work {
         /**
-         * Does the work. An exception is logged, and the slot counts as done.
+         * Does the work. An exception is logged, and the slot counts as done. An {@link InterruptedException} instead
+         * leaves the run {@linkplain ScheduledJob#repeatsInterrupted interrupted}.
          *
          * @param slot when the job was due
          * @param token the fencing token, which the work should pass with every write
@@ -173,6 +177,9 @@ public final class ScheduledJob {
      * <p>If the work throws, or ends the transaction early, the listener is told of a failure, and a later
      * {@code runDue} tries again. By default only the newest due slot runs, so a slot that keeps failing is given up
      * when the next one is due. Set {@code catchesUp} to keep it.
+     *
+     * <p>A leader that is paused in a run keeps the job's row locked, and so blocks this job on its successor. {@link
+     * #exactlyOnce} avoids that.
      */
     public static ScheduledJob inTransaction(String name, Schedule schedule, JdbcSlots slots, TransactionWork work) {
         return new ScheduledJob(
@@ -379,7 +386,7 @@ public final class ScheduledJob {
      * Runs the slots that are due and that no node has claimed, and returns when their work has ended. Runs nothing if
      * this node does not lead, or while another thread is in this method. Throws no exception, since that would cancel
      * a periodic task of an executor. A new job has no slots before its creation, and none that are more than 15 s older
-     * than the first call of this method.
+     * than the first call of this method; a warning names the latter.
      *
      * <p>While the election is being closed or stopped, no run begins, and the election waits for one that has begun.
      *

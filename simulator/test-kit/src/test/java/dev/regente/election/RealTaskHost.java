@@ -172,7 +172,7 @@ public final class RealTaskHost implements TaskHost, PausableWork, AutoCloseable
 
     private void passLimit() {
         await("the calls return at the limit", () -> {
-            passTime(callbacks.taskLimit);
+            passTime(callbacks.taskLimit());
             return hasAnswered();
         });
     }

@@ -47,6 +47,9 @@ class JobLimitsIT {
                     "regente.lease=10m",
                     "regente.stop-timeout=100ms");
             Election election = context.getBean(Election.class);
+            assertThat(election)
+                    .extracting("local.state.callbacks.jobStopTimeout")
+                    .isEqualTo(Duration.ofMillis(100));
             try {
                 await(MAY_END::hasQueuedThreads);
                 await(CompletableFuture.runAsync(context::stop)::isDone);

@@ -11,10 +11,13 @@ import dev.regente.election.Service;
 import dev.regente.election.kernel.NodeId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -45,6 +48,8 @@ public final class FakeElection implements LeaderElection {
 
     private Leadership leadership = createInitialLeadership();
     private Lead lead;
+    /** The current leadership, and the earlier ones that a job may still hold. */
+    private final Set<Lead> granted = Collections.newSetFromMap(new WeakHashMap<>());
     /** How many more leadership checks return true; negative for no limit. */
     private int checksLeft = NO_LIMIT;
 
@@ -119,7 +124,8 @@ public final class FakeElection implements LeaderElection {
 
     /**
      * Ends the leadership as a shutdown, transfer or step-down does: asks the task to stop, waits for it while the
-     * {@link Lead} stays valid, and only then calls {@code onRevoked}.
+     * {@link Lead} stays valid, and only then calls {@code onRevoked}. With {@link RevokeReason#CLOSED}, it first sets
+     * {@link Lead#isLeaving}. It does not wait for scheduled jobs.
      *
      * @throws AssertionError where a real election logs a warning: the task has not returned within {@code limit}, or it
      *     or a stop hook has thrown anything but an {@link InterruptedException} or {@link NotLeaderException}. The cause
@@ -131,6 +137,7 @@ public final class FakeElection implements LeaderElection {
         synchronized (this) {
             last = run;
             ending = lead;
+            markLeavingIfClosed(reason);
         }
         try {
             if (last != null) {
@@ -140,6 +147,12 @@ public final class FakeElection implements LeaderElection {
             revoke(ending, reason);
         }
         return this;
+    }
+
+    private void markLeavingIfClosed(RevokeReason reason) {
+        if (reason == RevokeReason.CLOSED) {
+            granted.forEach(Lead::markLeaving);
+        }
     }
 
     private void startTask() {
@@ -181,6 +194,7 @@ public final class FakeElection implements LeaderElection {
         }
         endLeadership(createLeaderlessState(), RevokeReason.RENEWED);
         lead = Lead.of(token, () -> isLeaderWithToken(token));
+        granted.add(lead);
         leadership = new Leadership(Optional.of(SELF), token, true, false, Instant.now());
         checksLeft = NO_LIMIT;
         elected.accept(lead);
@@ -225,6 +239,7 @@ public final class FakeElection implements LeaderElection {
     }
 
     private void endLeadership(Leadership next, RevokeReason reason) {
+        markLeavingIfClosed(reason);
         Lead ended = lead;
         lead = null;
         leadership = next;

@@ -173,4 +173,23 @@ class FakeElectionTest {
         assertThatThrownBy(() -> lead.onStop(() -> ran.add(3L))).isInstanceOf(InterruptedException.class);
         assertThat(ran).containsExactly(2L, 1L, 3L);
     }
+
+    @Test
+    void onlyAShutdownSetsTheLeavingFlag() throws Exception {
+        FakeElection election = FakeElection.leading();
+        Lead earlier = election.lead().orElseThrow();
+        election.stopGracefully(RevokeReason.HANDED_OFF, Duration.ofMinutes(5));
+        assertThat(earlier.isLeaving()).isFalse();
+        election.loseLeader(RevokeReason.CLOSED);
+        assertThat(earlier.isLeaving()).isTrue();
+
+        BlockingQueue<Boolean> seen = new LinkedBlockingQueue<>();
+        election.lead(8).whileLeader(lead -> {
+            lead.onStop(() -> seen.add(lead.isLeaving() && lead.isValid()));
+            seen.add(lead.isLeaving());
+        });
+        assertThat(seen.take()).isFalse();
+        election.stopGracefully();
+        assertThat(seen).containsExactly(true);
+    }
 }
