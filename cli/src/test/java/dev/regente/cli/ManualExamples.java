@@ -2,17 +2,11 @@ package dev.regente.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpExchange;
 import dev.regente.election.Attachment;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Eligibility;
-import dev.regente.election.fencing.FencingGuard;
-import dev.regente.election.fencing.FencingHeader;
-import dev.regente.election.fencing.FileGuard;
-import dev.regente.election.fencing.JdbcGuard;
-import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.MessageCodec;
@@ -28,14 +22,9 @@ import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Scenario;
-import java.net.http.HttpRequest;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
-import javax.sql.DataSource;
 
 /** Later examples of the pages, for the compiler to check; see {@link PageExamplesTest}. Nothing calls them. */
 @SuppressWarnings({"UnusedVariable", "UnusedMethod", "DoNotCallSuggester", "try"})
@@ -56,8 +45,6 @@ abstract class ManualExamples {
     record Propose(String entry) implements Ask {}
 
     record NeedsTerm(long term) implements Notice {}
-
-    abstract void insert(Connection connection, String order) throws SQLException;
 
     static Kernel<LogMessage> myKernel(NodeId node) {
         throw new UnsupportedOperationException();
@@ -96,51 +83,9 @@ abstract class ManualExamples {
         log.request(new Propose("entry"));
     }
 
-    void fencing(ElectionBuilder builder, Election election, FencingGuard guard) throws Exception {
-        builder.whileLeader(lead -> {
-            guard.seal(lead.token());
-            guard.run(lead.token(), () -> {});
-        });
-        election.tryAsLeader(token -> guard.run(token, () -> {}));
-    }
-
-    void files(long token, Path export, String text) throws Exception {
-        FencingGuard guard = FileGuard.open(Path.of("/var/lib/orders/guard"));
-        guard.run(token, () -> Files.writeString(export, text));
-    }
-
-    void tables(DataSource database, Connection connection, long token, String order) throws Exception {
-        JdbcGuard guard = JdbcGuard.of("orders");
-        guard.prepare(database);
-        Duration limit = Duration.ofSeconds(5);
-        guard.seal(database, token, limit);
-        guard.inTransaction(database, token, limit, own -> insert(own, order));
-
-        connection.setAutoCommit(false);
-        guard.admit(connection, token);
-        insert(connection, order);
-        connection.commit();
-    }
-
-    void http(
-            HttpRequest.Builder request,
-            long token,
-            HttpExchange exchange,
-            FencingGuard guard,
-            List<String> stored,
-            String body)
-            throws Exception {
-        request.header(FencingHeader.NAME, FencingHeader.format(token));
-        int status;
-        String header = exchange.getRequestHeaders().getFirst(FencingHeader.NAME);
-        try {
-            guard.run(FencingHeader.parse(header), () -> stored.add(body));
-            status = 204;
-        } catch (IllegalArgumentException e) {
-            status = header == null ? FencingHeader.MISSING_STATUS : 400;
-        } catch (StaleTokenException e) {
-            status = FencingHeader.STALE_STATUS;
-        }
+    void shutdown(Election election) {
+        election.handOff().join();
+        election.close();
     }
 
     void processes(Path directory) throws Exception {

@@ -114,6 +114,14 @@ class PageExamplesTest {
     }
 
     @Test
+    void allExamplesOfFencingAreRun() {
+        assertThat(OF_PAGES)
+                .filteredOn(example -> example.place().equals("docs/library/fencing.md"))
+                .isNotEmpty()
+                .allMatch(example -> example.isPartOf(RUN));
+    }
+
+    @Test
     void leadersWorkIsShownWithWhileLeaderOrTryAsLeader() {
         Pattern otherWay = Pattern.compile("\\.onElected\\(|runIfLeader|lead\\.execute|leadership\\(\\)\\.term");
         assertThat(Stream.of(OF_PAGES, OF_JAVADOC, PROGRAMS)

@@ -28,10 +28,14 @@ class FileGuardExampleIT {
         });
         try (Election election = builder.build().start()) {
             await(election::isLeader);
-            runOnThreads(4, thread -> election.tryAsLeader(token -> guard.run(token, () -> append(export))));
+            runOnThreads(4, thread -> {
+                election.tryAsLeader(token -> guard.run(token, () -> append(export)));
+                long token = election.lead().orElseThrow().token();
+                guard.run(token, () -> append(export));
+            });
             await(taskEnd::isDone);
         }
-        assertThat(export).hasContent("x".repeat(5));
+        assertThat(export).hasContent("x".repeat(9));
     }
 
     private static void append(Path export) throws IOException {

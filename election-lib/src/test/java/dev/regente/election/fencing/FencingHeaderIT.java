@@ -11,6 +11,10 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,6 +45,16 @@ class FencingHeaderIT {
         handlers.shutdown();
     }
 
+    private int sendAsLeader(HttpClient client, long token, String body) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(mailUri()).POST(BodyPublishers.ofString(body));
+        request.header(FencingHeader.NAME, FencingHeader.format(token));
+        return client.send(request.build(), BodyHandlers.discarding()).statusCode();
+    }
+
+    private URI mailUri() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/mail");
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         String body = new String(exchange.getRequestBody().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
         int status;
@@ -69,15 +83,16 @@ class FencingHeaderIT {
 
     @Test
     void threadsOfOneLeaderAreAllAccepted() throws Exception {
-        runOnThreads(3, thread -> assertThat(send(FencingHeader.format(3), "mail " + thread))
+        HttpClient client = HttpClient.newHttpClient();
+        runOnThreads(3, thread -> assertThat(sendAsLeader(client, 3, "mail " + thread))
                 .isEqualTo(204));
         assertThat(stored).containsExactlyInAnyOrder("mail 0", "mail 1", "mail 2");
     }
 
     private int send(String token, String body) {
-        URI uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/mail");
         try {
-            return HttpAnswer.send("POST", uri, token == null ? Map.of() : Map.of(FencingHeader.NAME, token), body)
+            return HttpAnswer.send(
+                            "POST", mailUri(), token == null ? Map.of() : Map.of(FencingHeader.NAME, token), body)
                     .statusCode();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
