@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The queue of requests to a lease store that hangs, and then fails. */
+/** The queue of requests to a lease store that hangs, and then answers or fails. */
 @Tag("slow")
 class StoreThreadTest {
     private static final int CAPACITY = 100_000;
@@ -35,39 +35,72 @@ class StoreThreadTest {
 
     private final BlockingQueue<byte[]> answers = new LinkedBlockingQueue<>();
     private final Semaphore hanging = new Semaphore(0);
-    private final Semaphore mayFail = new Semaphore(0);
+    private final Semaphore mayAnswer = new Semaphore(0);
     private EventLoop loop;
     private StoreThread thread;
     private long requests;
 
-    @Test
-    void queueThatOverflowedWithFailingRequestsIsFreeAgain() throws Exception {
+    private void start(Duration lease) throws Exception {
         LeaseStore.Session session = mock(LeaseStore.Session.class, CALLS_REAL_METHODS);
         when(session.join(any())).thenReturn(true);
         when(session.renew(any())).thenThrow(new IOException("the store is down"));
         when(session.read(any())).thenAnswer(call -> read(call.getArgument(0)));
-        long identity = LeaseRecord.newIdentity(Duration.ofHours(1));
+        when(session.compareAndSet(any(), any(), any())).thenAnswer(call -> call.getArgument(2));
+        long identity = LeaseRecord.newIdentity(lease);
         thread = new StoreThread("store", CandidateRegistration.join(cluster -> session, "shop", identity, "", false));
         loop = new EventLoop("loop", Throwable::printStackTrace);
         loop.start();
         thread.start(loop, () -> Address.parse("127.0.0.1:1"), candidates -> {});
+    }
+
+    @Test
+    void writeOvertakesReadsWhoseWaitStillShowsASlowStore() throws Exception {
+        start(Duration.ofMillis(400));
+        try {
+            send(List.of("slow"));
+            assertThat(hanging.tryAcquire(5, TimeUnit.MINUTES)).isTrue();
+            send(List.of("slow too", "works"));
+            mayAnswer.release();
+            assertThat(hanging.tryAcquire(5, TimeUnit.MINUTES)).isTrue();
+            ChangeRow write = new ChangeRow(++requests, RegisterRow.FIRST, RegisterRow.FIRST);
+            CompletableFuture.runAsync(
+                            () -> thread.send("renewed", CODEC.encode(new ElectionMessage(0, 0, write)), answers::add),
+                            loop::execute)
+                    .join();
+            expectAnswer(1, RegisterRow.FIRST);
+            assertThat(answers.poll(150, TimeUnit.MILLISECONDS)).isNull();
+            mayAnswer.release();
+            for (long request : new long[] {2, 4, 3}) {
+                expectAnswer(request, RegisterRow.FIRST);
+            }
+            assertThat(thread.describeProblem()).contains("more than a quarter of the lease");
+        } finally {
+            thread.abandon();
+            mayAnswer.release(2);
+            loop.stop();
+        }
+    }
+
+    @Test
+    void queueThatOverflowedWithFailingRequestsIsFreeAgain() throws Exception {
+        start(Duration.ofHours(1));
         try {
             overflow(0);
             overflow(CAPACITY / 2); // elections whose request failed, whose request was dropped, and new ones
         } finally {
             thread.abandon();
-            mayFail.release();
+            mayAnswer.release();
             loop.stop();
         }
     }
 
     private LeaseRecord read(String election) throws IOException, InterruptedException {
-        if (election.equals("works")) {
-            return LeaseRecord.FIRST;
-        }
-        if (election.equals("hangs")) {
+        if (election.equals("hangs") || election.startsWith("slow")) {
             hanging.release();
-            mayFail.acquire();
+            mayAnswer.acquire();
+        }
+        if (election.equals("works") || election.startsWith("slow")) {
+            return LeaseRecord.FIRST;
         }
         throw new IOException("the store is down");
     }
@@ -78,7 +111,7 @@ class StoreThreadTest {
         send(IntStream.rangeClosed(first, first + CAPACITY)
                 .mapToObj(String::valueOf)
                 .toList());
-        mayFail.release();
+        mayAnswer.release();
         for (long request = requests - CAPACITY - 1; request < requests; request++) {
             expectAnswer(request, null);
         }
