@@ -54,6 +54,16 @@ final class LeaderLog {
             return 0;
         }
 
+        /** Returns the recent pauses of this process, if it is starved. */
+        default Optional<PauseLimits.Starvation> findStarvation() {
+            return Optional.empty();
+        }
+
+        /** See {@link PauseLimits#describeShortLease}. */
+        default Optional<String> describeShortLease() {
+            return Optional.empty();
+        }
+
         /** Describes which wall clocks are wrong, and by how much; empty if none is. */
         Optional<String> describeClockProblem();
 
@@ -86,6 +96,10 @@ final class LeaderLog {
 
     /** Whether this node has known a leader since it started. */
     private boolean hasKnownLeader;
+    /** When an election last lost its leader; null if none has. */
+    private Long leaderLostNanos;
+
+    private boolean hasExplainedLease;
 
     private final long driftPpm;
     private final NodeStateView view;
@@ -114,6 +128,7 @@ final class LeaderLog {
     /** Warns only after a second measurement, because a single slow answer or write may have been caused by a pause. */
     private final WarningSchedule slownessReminder = new WarningSchedule(12 * SECOND, 60 * MINUTE);
 
+    private final WarningSchedule starvationReminder = new WarningSchedule(0, 60 * MINUTE);
     private final WarningSchedule clockReminder = new WarningSchedule(0, 60 * MINUTE);
     private final WarningSchedule wallClockReminder = new WarningSchedule(0, 60 * MINUTE);
     private final WarningSchedule storeReminder = new WarningSchedule(SECOND, MINUTE);
@@ -274,6 +289,7 @@ final class LeaderLog {
                     + " voters, so make sure that they are running.");
         } else if (notice instanceof ElectionNotice.LeaderChanged it && it.leader() == null) {
             leaderlessSince.putIfAbsent(election, now);
+            leaderLostNanos = now;
         } else if (notice instanceof ElectionNotice.LeaderChanged it) {
             leaderlessSince.remove(election);
             hasKnownLeader = true;
@@ -330,9 +346,16 @@ final class LeaderLog {
     void flush() {
         queuedNotices.forEach(
                 each -> collectLogEvents(each.election(), each.notice(), each.nanos(), each.pauseNanos()));
+        boolean hasLostLease = queuedNotices.stream()
+                .anyMatch(each -> each.notice() instanceof ElectionNotice.Revoked it
+                        && it.reason() == ElectionNotice.Reason.QUORUM_LOST);
         queuedNotices.clear();
         events.values().forEach(each -> info.accept(each.toString()));
         events.clear();
+        if (hasLostLease && !hasExplainedLease) {
+            hasExplainedLease = true;
+            view.describeShortLease().ifPresent(text -> warn.accept(" has lost its lease: " + text + "."));
+        }
     }
 
     private static String formatElectionNames(List<String> elections) {
@@ -359,7 +382,6 @@ final class LeaderLog {
                 .filter(each -> now - each.getValue() >= WARN_AFTER_NANOS)
                 .map(Map.Entry::getKey)
                 .toList();
-        Optional<String> slowness = view.describeTimingProblem();
         if (leaderReminder.updateAndCheckDue(!leaderless.isEmpty(), now)) {
             long since =
                     leaderless.stream().mapToLong(leaderlessSince::get).min().orElse(now);
@@ -374,14 +396,7 @@ final class LeaderLog {
                     .accept(" has had no leader" + formatElectionNames(leaderless) + " for "
                             + formatDuration(now - since) + ": " + describeWhyNoLeader(leaderless.get(0)));
         }
-        Optional<String> unheard = view.findLeaderKnownByHearsay().map(LogPhrases::formatNode);
-        if (hearsayReminder.updateAndCheckDue(unheard.isPresent(), now)) {
-            warn.accept(" gets nothing from " + unheard.get() + ", and knows that leader only through other nodes (by"
-                    + " hearsay). Check the link between this node and " + unheard.get() + ".");
-        }
-        if (slownessReminder.updateAndCheckDue(slowness.isPresent(), now)) {
-            warn.accept(" may fail to become or stay the leader: " + slowness.get() + ".");
-        }
+        warnOfSlowness(now);
         Optional<String> clockProblem = view.describeClockProblem();
         if (clockProblem.isEmpty() && wallClockReminder.hasWarned()) {
             info.accept(": the wall clocks of all nodes agree again.");
@@ -414,6 +429,30 @@ final class LeaderLog {
                         + "). The cluster tolerates one failure fewer until that node or the link to it is back.");
             }
         });
+    }
+
+    /** Warns of a link, a disk or a process that is too slow. A starved process cannot judge its links. */
+    private void warnOfSlowness(long now) {
+        Optional<PauseLimits.Starvation> starvation = view.findStarvation();
+        Optional<String> unheard = view.findLeaderKnownByHearsay().map(LogPhrases::formatNode);
+        if (hearsayReminder.updateAndCheckDue(unheard.isPresent() && starvation.isEmpty(), now)) {
+            warn.accept(" gets nothing from " + unheard.get() + ", and knows that leader only through other nodes (by"
+                    + " hearsay). Check the link between this node and " + unheard.get() + ".");
+        }
+        Optional<String> slowness =
+                view.describeTimingProblem().or(() -> starvation.map(PauseLimits.Starvation::description));
+        if (slownessReminder.updateAndCheckDue(slowness.isPresent() && starvation.isEmpty(), now)
+                || (starvation.filter(this::costsLeaders).isPresent()
+                        && starvationReminder.updateAndCheckDue(true, now))) {
+            warn.accept(" may fail to become or stay the leader: " + slowness.get() + ".");
+        }
+    }
+
+    /** Returns whether pauses and losses of the leader have both gone on for longer than in a slow start. */
+    private boolean costsLeaders(PauseLimits.Starvation starvation) {
+        return leaderLostNanos != null
+                && leaderLostNanos - starvation.sinceNanos() >= WARN_AFTER_NANOS
+                && starvation.untilNanos() - starvation.sinceNanos() >= WARN_AFTER_NANOS;
     }
 
     /** Counts the voters that are connected to this node, including this node itself. */

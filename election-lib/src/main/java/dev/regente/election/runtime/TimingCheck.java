@@ -15,6 +15,24 @@ final class TimingCheck {
     private TimingCheck() {}
 
     /**
+     * Names a starved process as the cause instead, because its pauses lengthen all that it measures. Only a disk that is
+     * much slower than those pauses is still named too.
+     */
+    static Optional<String> describeProblem(
+            ElectionSettings settings,
+            long roundTripNanos,
+            long writeNanos,
+            Optional<PauseLimits.Starvation> starvation) {
+        Optional<String> slowness = describeProblem(settings, roundTripNanos, writeNanos);
+        if (starvation.isEmpty()) {
+            return slowness;
+        }
+        boolean hasSlowDisk =
+                slowness.isPresent() && writeNanos > 3 * starvation.get().longestNanos();
+        return Optional.of(starvation.get().description() + (hasSlowDisk ? ". Besides, " + slowness.get() : ""));
+    }
+
+    /**
      * Returns a text that says what is too slow and which settings to raise; empty if the network and the disk are fast
      * enough.
      *

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.PauseHistory;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionNotice.Elected;
 import dev.regente.election.protocol.ElectionNotice.LeaderChanged;
@@ -36,6 +37,9 @@ class LeaderLogTest {
     private Optional<String> slowness = Optional.empty();
     /** Far from 0, as a monotonic clock may be, and about to overflow. */
     private long now = Long.MAX_VALUE - 100 * SECOND;
+
+    private final PauseHistory pauses = new PauseHistory();
+    private PauseLimits limits = new PauseLimits(SECOND / 2, SECOND / 2);
 
     private final LeaderLog log = new LeaderLog(
             N1,
@@ -75,6 +79,16 @@ class LeaderLogTest {
                 @Override
                 public Optional<String> describeTimingProblem() {
                     return slowness;
+                }
+
+                @Override
+                public Optional<PauseLimits.Starvation> findStarvation() {
+                    return limits.findStarvation(pauses, now);
+                }
+
+                @Override
+                public Optional<String> describeShortLease() {
+                    return limits.describeShortLease();
                 }
 
                 @Override
@@ -373,5 +387,40 @@ class LeaderLogTest {
         log.changeMembers(Roster.of(3), true);
         advanceMinutes(2);
         assertThat(lines).endsWith("WARN Node 1: node 3 has been unavailable for 60 s" + REFUSED);
+    }
+
+    /** The last two rows are slow starts. */
+    @ParameterizedTest
+    @CsvSource({"600, 600, 1", "15, 15, 1", "9, 9, 0", "40, 5, 0"})
+    void pausesThatKeepCostingLeadersGetOneWarningThatBlamesNoLink(int pausing, int losing, int warnings) {
+        for (int second = 0; second < pausing; second++) {
+            pauses.observe(now - SECOND / 2, now);
+            hearsay = second >= 2 ? Optional.of(N3) : Optional.empty();
+            if (second < losing) {
+                publish("", new LeaderChanged(null, 0, false, "silent"));
+                publish("", new LeaderChanged(N3, second + 1, false, "heard"));
+            }
+            advanceSeconds(1);
+        }
+        hearsay = Optional.empty();
+        advanceSeconds(100);
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("WARN"))
+                .hasSize(warnings)
+                .allMatch(line -> line.contains("this process was paused") && line.contains("raise the timeout"));
+    }
+
+    @Test
+    void endOfALeaseBelowTheTimeoutIsExplainedOnce() {
+        limits = new PauseLimits(3 * SECOND, SECOND / 2);
+        for (int token = 1; token <= 2; token++) {
+            publish("", new ElectionNotice.Revoked(token, ElectionNotice.Reason.QUORUM_LOST));
+            advanceSeconds(1);
+        }
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("WARN"))
+                .singleElement()
+                .asString()
+                .contains("shorter than both the timeout (3000 ms) and the lease (500 ms)");
     }
 }
