@@ -7,6 +7,8 @@ import java.util.function.BooleanSupplier;
  * Work that a framework runs on the leader, on threads of its own; see {@link ElectionControl#waitFor}. Before the node
  * gives up its leadership, it calls {@link #pause}, {@link #awaitEnd} and, whatever the outcome, {@link #resume}. Several
  * such sequences may overlap, so count the pauses. No method may throw.
+ *
+ * <p>The node also makes these calls after a lease that is shorter than the timeout has run out, before it tells the others.
  */
 public interface PausableWork {
     /** Lets no further work begin. May be called on the event loop, so it must not block. */
@@ -17,7 +19,7 @@ public interface PausableWork {
      *
      * @param requester the thread that has asked to give up the leadership. Do not wait for its work, which may itself
      *     wait for the result
-     * @param leads returns false once the leadership is lost, after which waiting has no purpose
+     * @param leads returns false once waiting has no purpose, as when the leadership is lost during a transfer
      * @return what is still running at the limit, or empty. A transfer is then refused with this reason; a step-down or
      *     shutdown proceeds
      */

@@ -35,7 +35,7 @@ class JobShutdownIT {
     private Election election;
     private AutoCloseable node;
 
-    private static class Store implements SlotStore {
+    static class Store implements SlotStore {
         final Map<String, Slot> rows = new ConcurrentHashMap<>();
 
         @Override

@@ -82,8 +82,16 @@ public final class RunningJobs {
      * @return the names of the jobs that still run; nobody waits for these runs again
      */
     public synchronized List<String> awaitEnd(BooleanSupplier isTimeOver) {
+        awaitIdle(() -> !isTimeOver.getAsBoolean());
+        List<String> unfinished = findAwaited();
+        runs.removeIf(run -> unfinished.contains(run.job()));
+        return unfinished;
+    }
+
+    /** Waits until the runs have ended, for as long as {@code isNeeded} holds. An interrupt does not end the wait. */
+    public synchronized void awaitIdle(BooleanSupplier isNeeded) {
         boolean wasInterrupted = false;
-        while (!findAwaited().isEmpty() && !isTimeOver.getAsBoolean()) {
+        while (!findAwaited().isEmpty() && isNeeded.getAsBoolean()) {
             try {
                 wait(ExitingThreads.CHECK_MILLIS);
             } catch (InterruptedException e) {
@@ -93,8 +101,5 @@ public final class RunningJobs {
         if (wasInterrupted) {
             Thread.currentThread().interrupt();
         }
-        List<String> unfinished = findAwaited();
-        runs.removeIf(run -> unfinished.contains(run.job()));
-        return unfinished;
     }
 }

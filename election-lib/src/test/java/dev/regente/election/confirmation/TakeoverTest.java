@@ -17,6 +17,7 @@ import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.PreemptionPolicy;
@@ -245,5 +246,29 @@ class TakeoverTest {
         node.effects.pass(calmMillis);
         local.beginEvent(node.effects);
         assertThat(damping.remainingWaitNanos(N1, 0, 0) / MILLI).isEqualTo(waitMillis);
+    }
+
+    /** Each entry says for how long node 1 leads, and for how long nobody leads after that. */
+    @ParameterizedTest
+    @CsvSource({
+        "5000+500, 4000",
+        "5000+10 5000+500, 4000",
+        "5000+499 5000+499, 4000",
+        "5000+500 24999+500, 8000",
+        "5000+500 25000+500, 4000",
+        "5000+500 5000+500 5000+500, 16000"
+    })
+    void repeatedSilencesDoubleTheWait(String leaderships, long waitMillis) {
+        for (String each : leaderships.split(" ", -1)) {
+            node.heartbeat(1, node.kernel.acknowledgedTerm() + 1);
+            long term = node.kernel.acknowledgedTerm();
+            node.effects.pass(Long.parseLong(each.split("\\+", -1)[0]));
+            node.heartbeat(1, term);
+            node.effects.pass(Long.parseLong(each.split("\\+", -1)[1]));
+            node.receive(1, new Resigned(term, null));
+            node.heartbeat(2, term + 1);
+            node.receive(2, new Resigned(term + 1, null));
+        }
+        assertThat(node.kernel.takeoverWaitNanos(N1, node.effects.now())).isEqualTo(waitMillis * MILLI);
     }
 }

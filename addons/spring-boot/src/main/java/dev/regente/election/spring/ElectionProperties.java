@@ -24,7 +24,7 @@ import org.springframework.boot.convert.DurationStyle;
  * @param safety Guarantee against two simultaneous leaders: classic, tokens or leased.
  * @param algorithm Algorithm that chooses the candidate: bully or ring.
  * @param heartbeat Time between two heartbeats of a leader.
- * @param timeout Time without a heartbeat after which a leader is suspected.
+ * @param timeout Time without a heartbeat after which a leader is suspected. A leader survives only a pause that is shorter than both the timeout and the lease.
  * @param lease Duration of the leader's lease, at the safety level leased. The default is 3s with a database, and 15s with Kubernetes.
  * @param key File with the key that the nodes share, which the command "regente key" creates.
  * @param insecure Whether nodes on other machines may take part without a key.

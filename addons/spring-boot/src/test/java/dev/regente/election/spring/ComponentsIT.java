@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.Election;
+import dev.regente.election.ElectionMetrics;
 import dev.regente.election.Eligibility;
 import dev.regente.election.EligibilityCheck;
 import dev.regente.election.HandOffResult;
 import dev.regente.election.Lead;
 import dev.regente.election.spring.internal.components.LeaderOnlyComponents;
+import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.election.testing.FakeElection;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -26,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -160,6 +164,56 @@ class ComponentsIT {
         expect("start connection");
         assertThat(events).isEmpty();
         return context;
+    }
+
+    @Test
+    void successorFollowsTheStopAfterALostLeaseAndNotTheTimeout(@TempDir Path data) throws Exception {
+        String peers = LoopbackPorts.peers(2);
+        for (String id : List.of("1", "2")) {
+            instances.start(
+                    id,
+                    List.of(Instances.ReadyAtOnce.class, Consumer.class, PausableLoop.class),
+                    "regente.database=false",
+                    "regente.peers=" + peers,
+                    "regente.node=" + id,
+                    "regente.data=" + data.resolve(id),
+                    "regente.bind=" + peers.replaceAll(".*" + id + "=([^,]*).*", "$1"),
+                    "regente.timeout=1m",
+                    "regente.lease=2s");
+        }
+        String leader = events.poll(5, TimeUnit.MINUTES).substring("start ".length());
+        CountDownLatch stopping = new CountDownLatch(1);
+        hang("stop " + leader);
+        ACTIONS.put("renewal " + leader, () -> stopping.await(10, TimeUnit.MINUTES));
+        expect("stop " + leader);
+        stopping.countDown();
+        assertThat(events.poll(500, TimeUnit.MILLISECONDS)).isNull();
+
+        release.countDown();
+        expect("released", leader.equals("1") ? "start 2" : "start 1");
+    }
+
+    /** Lets a test block the leader's event loop, and reports why a leader is suspected. */
+    static class PausableLoop {
+        @Bean
+        ElectionCustomizer pausable(@Value("${instance}") String instance) {
+            BlockingQueue<String> calls = events;
+            return builder -> builder.metrics(new ElectionMetrics() {
+                @Override
+                public void leadExtended(long slackNanos) {
+                    await(() -> ACTIONS.getOrDefault("renewal " + instance, () -> true)
+                                    .call()
+                            != null);
+                }
+
+                @Override
+                public void electionBegan(String cause) {
+                    if (cause.equals("released") || cause.equals("silent")) {
+                        calls.add(cause);
+                    }
+                }
+            });
+        }
     }
 
     /** No pause of the machine outlasts this lease. */
