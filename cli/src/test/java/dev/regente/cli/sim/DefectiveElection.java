@@ -33,6 +33,18 @@ public abstract class DefectiveElection implements SystemUnderTest {
         }
     }
 
+    /** A node reports a short leadership of its own when it learns of another leader. */
+    public static final class ElectsFollowers extends DefectiveElection {
+        @Override
+        void damage(List<Notice> notices) {
+            if (notices.stream().anyMatch(ElectionNotice.LeaderChanged.class::isInstance)
+                    && notices.stream().noneMatch(ElectionNotice.Elected.class::isInstance)) {
+                notices.add(new ElectionNotice.Elected(0));
+                notices.add(new ElectionNotice.Revoked(0, ElectionNotice.Reason.STEPPED_DOWN));
+            }
+        }
+    }
+
     /** Changes the notices of one event before the checks see them. */
     abstract void damage(List<Notice> notices);
 

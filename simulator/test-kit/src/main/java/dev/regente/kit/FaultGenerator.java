@@ -1,6 +1,7 @@
 package dev.regente.kit;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.LinkPattern;
@@ -8,6 +9,8 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Generates the random details of a fault whose time and target node are already chosen: the affected links, the
@@ -74,7 +77,9 @@ final class FaultGenerator {
                         new Fault.Wipe(at, Target.of(diskLossNode)));
             case RESTORED_DISK ->
                 List.of(new Fault.Restore(at, Target.of(diskLossNode), randomWholeMillis(MS, Math.max(MS, at)), false));
-            case MEMBER_CHANGE -> List.of(new Fault.Members(at, randomNodes((int) draw.between(2, nodes.size()))));
+            case MEMBER_CHANGE ->
+                List.of(new Fault.Members(
+                        at, withCandidate(cluster, randomNodes((int) draw.between(2, nodes.size())))));
             case UNRELIABLE_NETWORK, CLOCK_DRIFT, LEADERSHIP_TRANSFER ->
                 throw new IllegalArgumentException(
                         kind + " applies to a whole run, and cannot be injected as a single fault");
@@ -197,5 +202,16 @@ final class FaultGenerator {
 
     private boolean randomBoolean() {
         return draw.choose(2) == 0;
+    }
+
+    /** Returns these members, and a node that may lead if they have none. */
+    static List<NodeId> withCandidate(Scenario.Cluster cluster, List<NodeId> members) {
+        Predicate<NodeId> mayLead = id -> cluster.member(id).role() == Roster.Role.VOTER;
+        return members.stream().anyMatch(mayLead)
+                ? members
+                : Stream.concat(
+                                members.stream(),
+                                cluster.ids().stream().filter(mayLead).limit(1))
+                        .toList();
     }
 }

@@ -14,7 +14,8 @@ enum Feature {
     LOST_DISK(FaultKind.LOST_DISK),
     RESTORED_DISK(FaultKind.RESTORED_DISK),
     TRANSFER(FaultKind.LEADERSHIP_TRANSFER),
-    SESSIONS();
+    SESSIONS(),
+    ROLES();
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     private final List<FaultKind> faults;
@@ -47,13 +48,22 @@ enum Feature {
                             "cluster.lease=" + (grows ? "500ms" : longer),
                             "cluster.settings.restart-lease=" + (grows ? longer : "500ms"));
         }
+        int witness = features.contains(ROLES) ? 2 + random.nextInt(nodes - 1) : 0;
+        if (witness > 0) {
+            List<String> roles = new ArrayList<>(Collections.nCopies(nodes, "voter"));
+            roles.set(witness - 1, "witness");
+            scenarios = scenarios.set(
+                    "cluster.settings.roles=" + roles,
+                    "cluster.settings.priorities="
+                            + random.ints(nodes, -1, 3).boxed().toList());
+        }
         boolean losesVotes = features.contains(LOST_DISK) || features.contains(RESTORED_DISK);
         if (features.contains(MEMBER_CHANGE) && losesVotes && random.nextInt(3) == 0) {
             scenarios = scenarios
                     .faults(FaultKind.CRASH, FaultKind.PARTITION)
                     .set("faults=" + drawDiskFaultAfterRemoval(features, nodes, random));
         } else if (features.contains(MEMBER_CHANGE)) {
-            scenarios = scenarios.set("faults=" + drawMembers(nodes, random));
+            scenarios = scenarios.set("faults=" + drawMembers(nodes, witness, random));
         }
         return scenarios.draw(seed);
     }
@@ -77,12 +87,15 @@ enum Feature {
         return faults.toString();
     }
 
-    /** The cluster begins with any number of voters, and changes to one, two or all of the nodes. */
-    private static String drawMembers(int nodes, Random random) {
+    /** The cluster begins with any number of voters, and changes to one, two or all of the nodes, but not to the witness alone. */
+    private static String drawMembers(int nodes, int witness, Random random) {
         List<String> ids = Stream.of("1", "2", "3", "4", "5").limit(nodes).toList();
         int[] sizes = {1, 2, 2, nodes, nodes};
         int size = sizes[random.nextInt(sizes.length)];
         int from = random.nextInt(nodes - size + 1);
+        if (size == 1 && from + 1 == witness) {
+            from--;
+        }
         return "[{ at: 0s, members: %s }, { at: %dms, members: %s }]"
                 .formatted(
                         ids.subList(0, 1 + random.nextInt(nodes)),

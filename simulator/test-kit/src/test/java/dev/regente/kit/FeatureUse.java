@@ -5,6 +5,7 @@ import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
@@ -44,6 +45,10 @@ final class FeatureUse implements Checker {
         }
         noteIf(Feature.LOST_DISK, admittedDisks.getOrDefault(o.node(), disk.identity()) != disk.identity());
         noteIf(Feature.RESTORED_DISK, disk.returned());
+        noteIf(
+                Feature.ROLES,
+                kernel.acknowledgedTerm() > 0
+                        && kernel.roster().member(o.node()).role() == Roster.Role.WITNESS);
         noteIf(
                 Feature.LEASE_CHANGE,
                 hasTwoLeases

@@ -7,6 +7,7 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.sim.core.Occurrence;
+import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
 final class LeadershipEnds {
     private final long boundNanos;
     /** The nodes that have had their one transfer since the last disturbance. */
-    private final TreeSet<NodeId> returned = new TreeSet<>();
+    private final TreeSet<NodeId> returned;
 
     /** The application's consent to a transfer that the election has proposed. It is no disturbance. */
     private ElectionAsk consent;
@@ -26,7 +27,8 @@ final class LeadershipEnds {
     private long disturbedNanos;
     private long endedNanos;
 
-    LeadershipEnds(long boundNanos) {
+    LeadershipEnds(long boundNanos, Comparator<NodeId> byRank) {
+        this.returned = new TreeSet<>(byRank);
         this.boundNanos = boundNanos;
     }
 

@@ -1,6 +1,7 @@
 package dev.regente.sim.run;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
@@ -34,6 +35,7 @@ final class NodeHealth implements Checker {
         }
     }
 
+    private final Scenario.Cluster cluster;
     private final Simulation simulation;
     private final SystemRun system;
     private final LeaderView view;
@@ -46,6 +48,7 @@ final class NodeHealth implements Checker {
     private boolean hasSeenFault;
 
     NodeHealth(Scenario scenario, Simulation simulation, SystemRun system, LeaderView view, Assumptions assumptions) {
+        this.cluster = scenario.cluster();
         this.simulation = simulation;
         this.system = system;
         this.view = view;
@@ -147,17 +150,26 @@ final class NodeHealth implements Checker {
     }
 
     private boolean outranksPossibleLeader(NodeId node) {
-        return simulation.nodes().stream().anyMatch(other -> other.compareTo(node) < 0 && reachesHealthyQuorum(other));
+        return !cluster.isWitness(node)
+                && simulation.nodes().stream()
+                        .anyMatch(other -> cluster.byRank().compare(other, node) < 0 && couldWin(other));
     }
 
     private boolean hasHealthyQuorum() {
-        return simulation.nodes().stream().anyMatch(this::reachesHealthyQuorum);
+        return simulation.nodes().stream().anyMatch(this::couldWin);
+    }
+
+    private boolean couldWin(NodeId node) {
+        return reachesHealthyQuorum(node) && !cluster.isWitness(node);
     }
 
     /** Before the cluster is founded no node has a vote, so a healthy majority counts without votes. */
     private boolean canFoundCluster() {
-        List<NodeId> nodes = simulation.nodes();
+        List<NodeId> nodes = simulation.nodes().stream()
+                .filter(node -> cluster.member(node).role() != Roster.Role.OBSERVER)
+                .toList();
         return !predatesRelease011
+                && !nodes.stream().filter(this::isAvailable).allMatch(cluster::isWitness)
                 && assumptions.holds(Assumption.NO_DISK_LOSS)
                 && nodes.stream().filter(simulation::isUp).noneMatch(node -> system.hasRegainedVote(node, simulation))
                 && 2 * nodes.stream().filter(this::isAvailable).count() > nodes.size();

@@ -28,7 +28,13 @@ public final class LibrarySettings {
     /** Like {@link #LEGACY_0_8}, for release 0.10. Each later release has an entry of this form too. */
     public static final String LEGACY_0_10 = "legacy-0-10";
 
-    /** The names of all entries. */
+    /** A list with {@code voter}, {@code witness} or {@code observer} for each node; see {@link Scenario.Cluster#member}. */
+    public static final String ROLES = "roles";
+
+    /** A list with the priority of each node; see {@link Scenario.Cluster#member}. */
+    public static final String PRIORITIES = "priorities";
+
+    /** The names of the entries that are true or false. */
     public static final Set<String> NAMES = Set.of(Stream.concat(
                     Stream.of(SESSIONS, DRIFT_AT_LIMIT, UNLIMITED_COPIES, LEGACY_CHECKS),
                     Stream.of(EarlierRelease.values()).map(release -> release.setting))
@@ -69,6 +75,13 @@ public final class LibrarySettings {
     /** Returns the time after the last fault within which the library's nodes must agree on a leader. */
     public static long agreementBoundNanos(Scenario.Cluster cluster) {
         return 16 * cluster.timeoutNanos() + 2 * Math.max(cluster.leaseNanos(), cluster.restartLeaseNanos());
+    }
+
+    /** Returns whether the nodes run the library's protocol in which a majority confirms the leader. */
+    public static boolean usesMajority(Scenario.Cluster cluster) {
+        return List.of("bully", "ring", "random").contains(cluster.algorithm())
+                && !cluster.safety().equals("classic")
+                && cluster.heartbeatNanos() > 0;
     }
 
     /** Returns whether the nodes run one of the library's classic rings. */

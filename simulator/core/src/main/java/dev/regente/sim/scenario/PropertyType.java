@@ -57,7 +57,8 @@ public enum PropertyType {
     TERMS_BOUNDED(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER),
     LEADER_CHANGES_BOUNDED(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER),
     UNDISTURBED_LEAD(Needs.LEASED + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD),
-    STABLE_LEADER(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD);
+    STABLE_LEADER(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD),
+    ROLE_IS_RESPECTED(Needs.MAJORITY + ", and a witness or an observer", Subject.LEADER);
 
     /** A state holds for a while, a moment is true for one event, and a check holds until its checker reports it. */
     enum Kind {

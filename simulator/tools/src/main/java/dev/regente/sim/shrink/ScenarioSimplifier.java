@@ -4,6 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
@@ -12,6 +13,7 @@ import dev.regente.sim.scenario.Units;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -87,7 +89,26 @@ public final class ScenarioSimplifier {
                                 .map(labels::labelOf)
                                 .toList())
                 .collect(Collectors.joining(", ", "{ ", " }"));
-        return withSettings(scenario.withFaults(faults), List.of("cluster.ids=" + ids, "network.regions=" + regions));
+        return withSettings(
+                scenario.withFaults(faults).with(keepRolesOf(nodes, scenario.cluster())),
+                List.of("cluster.ids=" + ids, "network.regions=" + regions));
+    }
+
+    private static Scenario.Cluster keepRolesOf(List<NodeId> nodes, Scenario.Cluster cluster) {
+        Scenario.Cluster kept = cluster;
+        for (String name : List.of(LibrarySettings.ROLES, LibrarySettings.PRIORITIES)) {
+            if (LibrarySettings.usesMajority(cluster) && cluster.settings().containsKey(name)) {
+                List<String> values = cluster.ids().stream()
+                        .filter(nodes::contains)
+                        .map(cluster::member)
+                        .map(each -> name.equals(LibrarySettings.ROLES)
+                                ? each.role().name().toLowerCase(Locale.ROOT)
+                                : Integer.toString(each.priority()))
+                        .toList();
+                kept = kept.withSetting(name, values.toString());
+            }
+        }
+        return kept;
     }
 
     /** Returns the scenario with all timed faults earlier by {@code byNanos}, but not before time zero. */

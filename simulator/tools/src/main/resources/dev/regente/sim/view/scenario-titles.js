@@ -71,6 +71,7 @@ const ScenarioTitles = {
     "two dead in a row break the ring": "Dois vizinhos caídos quebram o anel",
     "two lists announce a dead node and a living one": "Duas listas anunciam um nó caído e um em execução",
     "two servers and a database": "Dois servidores e um banco de dados",
+    "two servers and a witness": "Dois servidores e uma testemunha",
     "without a halt phase two idle nodes disagree": "Sem a fase que detém os outros, dois nós discordam",
   },
 };

@@ -110,6 +110,8 @@ class ScenarioSchemaTest {
     void invalidScenariosAreFound() throws IOException {
         assertThat(errors(YAML.readTree("nam: x"), schema, "x")).isNotEmpty();
         assertThat(errors(YAML.readTree("until: 5"), schema, "x")).isNotEmpty();
+        assertThat(errors(YAML.readTree("cluster: { settings: { roles: [king] } }"), schema, "x"))
+                .isNotEmpty();
         assertThat(errors(YAML.readTree("cluster: { safety: safest }"), schema, "x"))
                 .isNotEmpty();
         assertThat(errors(YAML.readTree("faults: [{ at: 5s, crash: nobody }]"), schema, "x"))

@@ -57,6 +57,7 @@ class ReleasedRunsTest {
                 "0.10/transfer-to-stopped-follower",
                 "0.11/answer-at-the-timeout",
                 "0.11/founder-with-failed-disk",
+                "0.11/ignored-roles",
                 "0.11/late-admission",
                 "0.11/slow-link-and-late-messages"
             })
