@@ -164,6 +164,23 @@
                 </ant>
                 <copy file="../../pom.xml" overwrite="true" tofile="${project.build.directory}/repository/dev/regente/regente/${project.version}/regente-${project.version}.pom"/>
                 <copy file="../bom/pom.xml" overwrite="true" tofile="${project.build.directory}/repository/dev/regente/regente-bom/${project.version}/regente-bom-${project.version}.pom"/>
+                <!-- an IDE shows the Javadoc from these -->
+                <macrodef name="sources">
+                  <attribute name="artifact"/>
+                  <attribute name="module"/>
+                  <sequential>
+                    <jar basedir="../../@{module}/src/main/java" destfile="${project.build.directory}/repository/dev/regente/@{artifact}/${project.version}/@{artifact}-${project.version}-sources.jar" modificationtime="${project.build.outputTimestamp}"/>
+                  </sequential>
+                </macrodef>
+                <sources artifact="election-lib" module="election-lib"/>
+                <sources artifact="election-kubernetes" module="addons/kubernetes"/>
+                <sources artifact="election-micrometer" module="addons/micrometer"/>
+                <sources artifact="election-picocli" module="addons/picocli"/>
+                <sources artifact="election-testing" module="addons/testing"/>
+                <sources artifact="election-spring-boot-starter" module="addons/spring-boot"/>
+                <sources artifact="simulator-core" module="simulator/core"/>
+                <sources artifact="simulator" module="simulator/tools"/>
+                <sources artifact="test-kit" module="simulator/test-kit"/>
                 <!-- Maven prints a stack trace for each file that it fetches without a checksum -->
                 <checksum algorithm="SHA-1" fileext=".sha1" forceoverwrite="true">
                   <fileset dir="${project.build.directory}/repository" includes="**/*.jar,**/*.pom"/>

@@ -133,6 +133,21 @@ class ArchiveIT {
         }
     }
 
+    /** The manual leaves details to the Javadoc, which an IDE shows from the sources. */
+    @Test
+    void everyLibraryInTheRepositoryHasItsSources() throws Exception {
+        try (Stream<Path> files = Files.walk(archive.resolve("repository/dev/regente"))) {
+            assertThat(files.map(Path::toString).filter(file -> file.endsWith(Site.VERSION + ".jar")))
+                    .isNotEmpty()
+                    .allSatisfy(library -> {
+                        try (ZipFile sources = new ZipFile(library.replaceFirst("[.]jar$", "-sources.jar"))) {
+                            assertThat(sources.stream())
+                                    .anyMatch(entry -> entry.getName().matches("dev/regente/.*[.]java"));
+                        }
+                    });
+        }
+    }
+
     /** Maven prints a stack trace for each file that it fetches without a checksum. */
     @Test
     void everyArtifactInTheRepositoriesHasItsChecksum() throws Exception {

@@ -75,7 +75,8 @@ class ModulePathIT {
 
     private static List<Path> published() throws Exception {
         try (Stream<Path> files = Files.walk(Site.ARCHIVES.resolve("target/repository"))) {
-            return files.filter(file -> file.toString().endsWith(".jar")).toList();
+            return files.filter(file -> file.toString().endsWith(Site.VERSION + ".jar"))
+                    .toList();
         }
     }
 
