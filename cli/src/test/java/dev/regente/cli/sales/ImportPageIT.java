@@ -97,6 +97,38 @@ class ImportPageIT extends PagesFixture {
     }
 
     @Test
+    void eveningThatResemblesTheNextDayNeedsAnAnswerForEachFile() throws Exception {
+        String sale = "Loja;Vendedor;Created (UTC);Valor\nmartins-1;45678901234;2024-04-19 %s;20,00\n";
+        openImport();
+        // The return keeps the total that the other tests expect.
+        upload("friday.csv", sale.formatted("15:00") + "martins-1;45678901234;2024-04-19 16:00;-20,00\n");
+        browser.awaitText("#import .found", "friday.csv");
+        press("#import-record");
+        browser.awaitText("#import-status", "Vendas registradas: 2");
+
+        for (String name : new String[] {"thursday.csv", "copy.csv"}) {
+            upload(name, sale.formatted("00:20"));
+            browser.awaitText(
+                    "#import",
+                    name,
+                    "Linha 2: 18 de abr. de 2024",
+                    "Venda registrada: 19 de abr. de 2024",
+                    "0.9 ou anterior");
+            assertThat(browser.readText("#import")).doesNotContain("Registrar", "nada para registrar", "mesmo dia");
+            choose("#import-other-days", "recorded");
+            browser.awaitText("#import", "Não há nada para registrar");
+            choose("#import-other-days", "new");
+            browser.awaitText("#import", "Registrar 1 venda");
+        }
+        choose("#import-other-days", "");
+        browser.awaitText("#import .doubt", "Venda registrada");
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        browser.emulatePhone();
+        assertThat(browser.isTooWide()).as("sideways scrolling on a phone").isFalse();
+        browser.emulateDesktop();
+    }
+
+    @Test
     void nothingIsOfferedForRecordingUntilTheSumIsTheTillsTotal() throws Exception {
         openImport();
         upload(

@@ -124,6 +124,10 @@ public final class SalesFile {
     }
 
     /** Returns the time zone of the shop. */
+    boolean skipsQuestions() {
+        return options.answers().skipsQuestions();
+    }
+
     ZoneId zone() {
         return options.zone();
     }

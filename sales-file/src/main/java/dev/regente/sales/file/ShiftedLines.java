@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 final class ShiftedLines {
     /** The store and the ISO dates that a group of lines has in common: their own, their first and their last. */
     record Dates(String store, String own, String first, String last) {}
+
+    /** A line's number, and the content of the sale of another day that it takes. */
+    record Claim(int line, int content) {}
 
     /**
      * The lines with the same {@link Dates}. Each has its negated number, and then its contents in the order of their dates. Each
@@ -95,6 +99,11 @@ final class ShiftedLines {
      * @param mayChangeDay whether the line with these dates and this number may take a sale of another day than its own
      */
     BitSet claimSales(TextCounters sales, BiPredicate<Dates, Integer> mayChangeDay) {
+        return claimSales(sales, mayChangeDay, claim -> {});
+    }
+
+    private BitSet claimSales(
+            TextCounters sales, BiPredicate<Dates, Integer> mayChangeDay, Consumer<Claim> onOtherDay) {
         TextCounters unclaimed = sales.copy();
         BitSet matched = new BitSet();
         int line = 0;
@@ -108,9 +117,23 @@ final class ShiftedLines {
                         && (value % 2 == 1 || mayChangeDay.test(group.getKey(), line))
                         && unclaimed.decrement(value / 2)) {
                     matched.set(line);
+                    if (value % 2 == 0) {
+                        onOtherDay.accept(new Claim(line, value / 2));
+                    }
                 }
             }
         }
         return matched;
+    }
+
+    /** Returns a line that takes a sale of another day, if possible one outside {@code onOwnDay}; null if none does. */
+    Claim findClaimOnOtherDay(TextCounters sales, BiPredicate<Dates, Integer> mayChangeDay, BitSet onOwnDay) {
+        Claim[] example = {null};
+        claimSales(sales, mayChangeDay, claim -> {
+            if (example[0] == null || onOwnDay.get(example[0].line())) {
+                example[0] = claim;
+            }
+        });
+        return example[0];
     }
 }

@@ -72,6 +72,7 @@ class DeviceDayTest {
                 leftOut += Collections.frequency(earlier.importFile(form, file, SHOP, device), "other-day-left-out");
                 assertThat(earlier.dates()).as("%s", file).hasSize(10).isEqualTo(dates);
             }
+            earlier.otherDays = OtherDays.RECORDED;
             earlier.importFile(form, lines, SHOP, device);
             assertThat(earlier.dates()).as("%s", lines).hasSize(12);
         }
@@ -107,6 +108,9 @@ class DeviceDayTest {
         for (Form form : List.of(Form.TIME_COLUMN, Form.DATE_CELL)) {
             ImportedSales shop = new ImportedSales();
             shop.importFile(form, earlier, ZoneOffset.UTC, ZoneOffset.UTC);
+            shop.importFile(form, later, SHOP, SHOP);
+            assertThat(shop.question).isNotNull();
+            shop.otherDays = OtherDays.RECORDED;
             for (int attempt = 0; attempt < 2; attempt++) {
                 assertThat(shop.importFile(form, later, SHOP, SHOP)).containsExactly("other-day-left-out");
                 assertThat(shop.sales.values())
@@ -186,6 +190,10 @@ class DeviceDayTest {
         ZoneId sydney = ZoneId.of("Australia/Sydney");
         List<Line> days = pricedByTime("12T22:00 13T04:00 13T22:00 14T04:00 14T22:00 15T04:00");
         servers.importFile(Form.TIME_COLUMN, days.subList(0, 4), ZoneOffset.UTC, ZoneOffset.UTC);
+        servers.importFile(Form.TIME_COLUMN, days, sydney, sydney);
+        assertThat(servers.question.date()).isEqualTo("2025-07-13");
+        assertThat(servers.question.saleDate()).isEqualTo("2025-07-12");
+        servers.otherDays = OtherDays.RECORDED;
 
         assertThat(servers.importFile(Form.TIME_COLUMN, days, sydney, sydney)).containsExactly("other-day-left-out");
         assertThat(servers.dates()).hasSize(6);

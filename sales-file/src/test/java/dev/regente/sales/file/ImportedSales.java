@@ -26,6 +26,20 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
     final Map<String, Recorded> sales = new LinkedHashMap<>();
     final Map<UUID, String> imports = new HashMap<>();
 
+    /** The answer for the next imports. */
+    OtherDays otherDays = OtherDays.UNANSWERED;
+
+    /** The question that has stopped the last import, or null. */
+    OtherDays.Question question;
+
+    ImportedSales copyAnswering(OtherDays answer) {
+        ImportedSales copy = new ImportedSales();
+        copy.sales.putAll(sales);
+        copy.imports.putAll(imports);
+        copy.otherDays = answer;
+        return copy;
+    }
+
     @Override
     public boolean hasSale(String id) {
         return sales.containsKey(id);
@@ -114,8 +128,13 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
                 write(form, lines),
                 new ImportOptions(null, null, null, "centro", null, zone, device, Map.of(), ImportAnswers.NONE));
         DuplicateFinder finder = upload.summary().duplicateFinder();
+        finder.answerOtherDays(otherDays);
         finder.compareWithRecordedSales(
                 this, upload.file(), "file", upload.summary().totalsByStore(), true);
+        question = finder.findQuestion().orElse(null);
+        if (question != null) {
+            return List.of();
+        }
         int before = sales.size();
         List<SaleRow> rows = upload.rows();
         for (SaleRow row : rows) {

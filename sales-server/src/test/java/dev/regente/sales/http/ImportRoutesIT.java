@@ -201,6 +201,37 @@ class ImportRoutesIT {
     }
 
     @Test
+    void answerNewBringsBackTheEveningThatWasLeftOutForTheNextDay() {
+        String headings = "store,Created (UTC),Amount/";
+        String evening = headings + "martins-2,2025-11-14 00:20,20.00/martins-2,2025-11-14 00:50,35.00/";
+        record(preview(seller, "", headings + "martins-2,2025-11-14 15:00,20.00/"), seller);
+
+        JsonNode asked = preview(seller, "", evening);
+
+        assertThat(asked.path("otherDays"))
+                .map(JsonNode::asText)
+                .containsExactly(
+                        "1", "2", "martins-2,2025-11-14 00:20,20.00", "martins-2", "20.00", "2025-11-13", "2025-11-14");
+        assertThat(preview(seller, "&otherDays=recorded", evening).path("batches"))
+                .isEqualTo(asked.path("batches"));
+        for (String answer :
+                List.of("&otherDays=new", "&otherDays=recorded", "&alike=true", "&answers=%5B%22guess%22%5D")) {
+            assertThat(preview(seller, answer, evening).has("otherDays"))
+                    .as(answer)
+                    .isFalse();
+        }
+        assertThat(server.post(PREVIEW + "&otherDays=old", seller, "x").status())
+                .isEqualTo(400);
+
+        record(asked, seller);
+        assertThat(preview(seller, "", evening).path("batches")).isEmpty();
+        JsonNode rest = preview(seller, "&otherDays=new", evening);
+        assertThat(rest.path("batches").findValuesAsText("amount")).containsExactly("20.00");
+        record(rest, seller);
+        assertThat(preview(seller, "&otherDays=new", evening).path("batches")).isEmpty();
+    }
+
+    @Test
     void secondFileIsRefusedUntilTheFirstHasFailed(@TempDir Path own) throws Exception {
         SalesDatabase database = SalesDatabase.open(own.resolve("sales.db"), "n1");
         LocalLog log = spy(new LocalLog(database));

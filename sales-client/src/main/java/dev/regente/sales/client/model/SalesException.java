@@ -91,6 +91,8 @@ public final class SalesException extends Exception {
          * first of them.
          */
         OTHER_DAY,
+        /** Lines would be left out for sales of another day, so that nothing was recorded without the user's answer. */
+        OTHER_DAYS_UNANSWERED,
         /**
          * A file has sales that were voided earlier, so that nothing was recorded. Arguments: their number, the number
          * of other lines.
