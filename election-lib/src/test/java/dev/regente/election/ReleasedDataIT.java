@@ -223,7 +223,10 @@ class ReleasedDataIT {
         "0.9, restored, 1",
         "0.10, three, 1",
         "0.10, named, 1",
-        "0.10, restored, 1"
+        "0.10, restored, 1",
+        "0.11, three, 1",
+        "0.11, named, 1",
+        "0.11, restored, 1"
     })
     void storedVotersAreRead(String release, String story, long lastToken) throws Exception {
         unpack(release);
@@ -266,7 +269,7 @@ class ReleasedDataIT {
 
     /** Three voters were stopped, and node 1 was forced to go on alone. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9", "0.10"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11"})
     void forcedDirectoryLeadsAlone(String release) throws Exception {
         unpack(release);
         Election forced = startOrders("forced", 1, LoopbackPorts.peers(3));

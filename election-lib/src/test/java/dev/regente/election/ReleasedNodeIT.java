@@ -36,7 +36,7 @@ class ReleasedNodeIT {
     }
 
     private void eachNodeLeadsInTurn(Path key) throws Exception {
-        String peers = LoopbackPorts.peers(11);
+        String peers = LoopbackPorts.peers(12);
         try (URLClassLoader first = release("0.1");
                 URLClassLoader second = release("0.2");
                 URLClassLoader third = release("0.3");
@@ -46,7 +46,8 @@ class ReleasedNodeIT {
                 URLClassLoader seventh = release("0.7");
                 URLClassLoader eighth = release("0.8");
                 URLClassLoader ninth = release("0.9");
-                URLClassLoader tenth = release("0.10")) {
+                URLClassLoader tenth = release("0.10");
+                URLClassLoader eleventh = release("0.11")) {
             List<Class<?>> versions = List.of(
                     first.loadClass(ReleasedNode.class.getName()),
                     ReleasedNode.class,
@@ -58,7 +59,8 @@ class ReleasedNodeIT {
                     seventh.loadClass(ReleasedNode.class.getName()),
                     eighth.loadClass(ReleasedNode.class.getName()),
                     ninth.loadClass(ReleasedNode.class.getName()),
-                    tenth.loadClass(ReleasedNode.class.getName()));
+                    tenth.loadClass(ReleasedNode.class.getName()),
+                    eleventh.loadClass(ReleasedNode.class.getName()));
             assertThat(versions).doesNotHaveDuplicates();
             try {
                 for (int id = 1; id <= versions.size(); id++) {
@@ -66,7 +68,7 @@ class ReleasedNodeIT {
                             .getConstructor(int.class, String.class, Path.class, Path.class)
                             .newInstance(id, peers, dir.resolve("n" + id), key));
                 }
-                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2, 7, 2, 8, 2, 9, 2, 10, 2, 11, 2}) {
+                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2, 7, 2, 8, 2, 9, 2, 10, 2, 11, 2, 12, 2}) {
                     lead(next);
                 }
             } finally {
