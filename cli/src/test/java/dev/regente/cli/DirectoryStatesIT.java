@@ -116,6 +116,7 @@ class DirectoryStatesIT {
         stop(3);
         start(1, peers, data(1));
         awaitHealth(1, "no coordinator is known");
+        awaitHealth(1, "force-alone");
         stop(1);
         Files.move(data(1), root.resolve("copying"));
     }
@@ -187,7 +188,20 @@ class DirectoryStatesIT {
     @ParameterizedTest
     @CsvSource({"server, replaced", "server, copying", "node, copying"})
     void refusalOfAnUnusedReplacementNamesTheCause(String command, String state) throws Exception {
-        assertThat(force(command, prepare(state)).output()).contains("has never followed a leader");
+        assertThat(force(command, prepare(state)).output()).contains("holds no log entry");
+    }
+
+    @Test
+    void serverThatHasVotedIsForcedWithoutADatabaseButNotWithAnEmptyOne() throws Exception {
+        String votes = "meta|marks.*|election.*|voters.*";
+        Path empty =
+                copy(root.resolve("copying"), copy(root.resolve("stopped"), newPath(), votes), "sales.*|replica.*");
+        Result refused = force("server", empty);
+        assertThat(refused.status()).as(refused.output()).isEqualTo(1);
+        assertThat(refused.output()).contains("holds no log entry");
+
+        Files.delete(empty.resolve("sales.db"));
+        assertThat(force("server", empty).status()).as("as with --store").isZero();
     }
 
     @Test
