@@ -71,8 +71,12 @@ final class Peers {
 
     /** Returns false if {@code peer} is known to have another disk than {@code identity}. */
     boolean mayHaveDisk(NodeId peer, long identity) {
+        return !knowsOtherDisk(peer, identity) || isKnownAsAdded(peer);
+    }
+
+    boolean knowsOtherDisk(NodeId peer, long identity) {
         Long known = findIdentity(peer);
-        return known == null || known == identity || isKnownAsAdded(peer);
+        return known != null && known != identity;
     }
 
     /**
