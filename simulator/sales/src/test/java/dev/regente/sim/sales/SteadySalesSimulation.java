@@ -12,12 +12,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
-/** Complete sales nodes whose clients record a sale each second, and ask for no transfer. */
+/** Complete sales nodes whose clients record sales at a steady rate, and ask for no transfer. */
 final class SteadySalesSimulation extends SalesClusterSimulation {
+    private final int salesPerSecond;
     private long requests;
 
     SteadySalesSimulation(Scenario scenario) {
+        this(scenario, 1);
+    }
+
+    SteadySalesSimulation(Scenario scenario, int salesPerSecond) {
         super(scenario, Set.of());
+        this.salesPerSecond = salesPerSecond;
     }
 
     @Override
@@ -46,6 +52,6 @@ final class SteadySalesSimulation extends SalesClusterSimulation {
             byte[] sale = ("sale " + ++requests).getBytes(StandardCharsets.UTF_8);
             simulation.ask(node, REPLICA, new ReplicaRequest.Propose(requests, Value.of(sale)));
         }
-        simulation.at(simulation.now() + 1_000_000_000L, this::sell);
+        simulation.at(simulation.now() + 1_000_000_000L / salesPerSecond, this::sell);
     }
 }
