@@ -91,6 +91,28 @@ class WaitingWorkersIT {
                 .run();
     }
 
+    /** The leader loses its lease in a pause, and its task then takes 1 s to stop. The timeout would pass in 5 s. */
+    @Test
+    void successorFollowsTheTaskOfALostLeaseAndNotTheTimeout() {
+        List<String> events = new ArrayList<>();
+        FaultScenario scenario = THREE.faults(FaultKind.CLOCK_DRIFT)
+                .safety("leased")
+                .times(PAUSE, Duration.ofSeconds(5), Duration.ofMillis(500))
+                .set("faults=[{ at: 6s, pause: 3, for: 700ms }]", "cluster.preemption=sticky")
+                .draw(1);
+        SimulatedApplication.of(scenario, Books::new)
+                .onStart(node -> node.whileLeader(lead -> {
+                    events.add("began");
+                    lead.onStop(() -> {
+                        node.sleep(Duration.ofSeconds(1));
+                        events.add("stopped");
+                        node.every(Duration.ofSeconds(1), () -> events.add("a second later"));
+                    });
+                }))
+                .run();
+        assertThat(events).startsWith("began", "stopped", "began", "a second later");
+    }
+
     @ParameterizedTest
     @CsvSource({"bully", "ring", "database"})
     void rightWorkerPasses(String algorithm) {
