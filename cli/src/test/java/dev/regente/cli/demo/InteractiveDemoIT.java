@@ -61,6 +61,15 @@ class InteractiveDemoIT {
     }
 
     @Test
+    void firstScreenFitsEightyColumns() throws Exception {
+        for (Locale language : List.of(Locale.ENGLISH, Locale.forLanguageTag("pt"))) {
+            assertThat(runDemo(language, "0").lines())
+                    .anyMatch(line -> line.contains("/sell"))
+                    .allMatch(line -> line.length() <= 80);
+        }
+    }
+
+    @Test
     void ctrlCInMenuOfSellerEndsTheDemo() throws Exception {
         assertThat(runDemo(Locale.ENGLISH, "seller", CTRL_C))
                 .containsOnlyOnce("Demo: ")

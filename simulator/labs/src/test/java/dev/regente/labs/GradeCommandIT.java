@@ -263,7 +263,8 @@ class GradeCommandIT {
                 SOLUTION.replace("with(\"sent\", sent)", "with(\"sent\", false)"));
         assertThat(run("test", project.toString(), "--test", "2", "--lang", "pt"))
                 .isZero();
-        assertThat(out.toString()).contains("Aviso: ao salvar e restaurar o estado, perde-se sent.");
+        assertThat(out.toString())
+                .contains("Aviso: ao salvar e restaurar o estado, perde-se sent. Declare em fields()");
         assertThat(run("new", lab, project.toString())).isEqualTo(2);
         assertThat(run("test", directory.toString())).isEqualTo(2);
         assertThat(err.toString()).contains("is not a project created by regente lab new");
