@@ -59,6 +59,7 @@ class ReleasedRunsTest {
                 "0.11/founder-with-failed-disk",
                 "0.11/ignored-roles",
                 "0.11/late-admission",
+                "0.11/ring-leader-returns",
                 "0.11/slow-link-and-late-messages"
             })
     void recordedRunReplays(String name) throws IOException {
