@@ -96,11 +96,19 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
     }
 
     private String formatSentence(Step step, Set<Integer> nodes) {
+        return fillPattern(findPattern(step), step, nodes);
+    }
+
+    String findPattern(Step step) {
         String pattern = portuguese ? portuguesePattern(step.action()) : englishPattern(step.action());
         if (step.reason() != null) {
             pattern = pattern.substring(0, pattern.length() - 1)
                     + localize(", because " + step.reason().english, ", pois " + step.reason().portuguese) + ".";
         }
+        return pattern;
+    }
+
+    String fillPattern(String pattern, Step step, Set<Integer> nodes) {
         boolean isAboutLaps = step.action() == Action.OVERLAPS;
         int count = isAboutLaps ? step.others().size() : nodes.size();
         // {what} is replaced last. It may be the text of a message from a student's algorithm, and that text could
@@ -309,7 +317,7 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
         return portuguese ? inPortuguese : english;
     }
 
-    private String formatList(Collection<?> items) {
+    String formatList(Collection<?> items) {
         List<String> words = new ArrayList<>(
                 items.stream().limit(MAX_LISTED).map(Object::toString).toList());
         if (items.size() > MAX_LISTED) {

@@ -32,6 +32,14 @@ final class RoundPanel {
 
     private static final int GRID = 10;
 
+    /** How far from the middle of its arrow a label may be if no line connects the two. */
+    private static final int MAX_UNCONNECTED_GAP = 45;
+
+    private static final Point UP = new Point(0, -1);
+
+    /** In radii of its node. */
+    private static final double CROWN_HEIGHT = 0.72;
+
     private final SvgWriter drawing;
     private final Round round;
     private final List<Integer> nodes;
@@ -107,8 +115,9 @@ final class RoundPanel {
             drawing.beginGroup("data-node=\"" + node + "\"", "");
             drawNode(drawing, positionOf(node), nodeRadius, round.nodes().get(node), Integer.toString(node));
             drawing.endGroup();
-            double size = 2 * nodeRadius + (round.nodes().get(node) == Status.LEADING ? 12 : 4);
-            occupied.add(new Box(positionOf(node), size, size));
+            double size = 2 * nodeRadius + 4;
+            double crown = round.nodes().get(node) == Status.LEADING ? CROWN_HEIGHT * nodeRadius : 0;
+            occupied.add(new Box(positionOf(node).plusScaled(UP, crown / 2), size, size + crown));
         }
         List<Arrow> labelled = new ArrayList<>();
         // The arrows along the ring choose first, because those that skip a node also have the inside.
@@ -183,11 +192,13 @@ final class RoundPanel {
         if (steps > 1) {
             bend = bend.plusScaled(middle.directionTo(centre), 0.7 * Math.max(0, 72 - depth));
         }
+        boolean endsAtCrown = round.nodes().get(arrow.to()) == Status.LEADING
+                && to.directionTo(bend).y() < -0.85;
         return new Curve(
                 arrow,
                 from.plusScaled(from.directionTo(bend), nodeRadius + 1),
                 bend,
-                to.plusScaled(to.directionTo(bend), nodeRadius + 3));
+                to.plusScaled(to.directionTo(bend), nodeRadius * (endsAtCrown ? 1 + CROWN_HEIGHT : 1) + 3));
     }
 
     private void drawArrow(Curve curve) {
@@ -213,7 +224,7 @@ final class RoundPanel {
         boolean isOut = status == Status.DOWN || status == Status.PASSIVE;
         drawing.drawCircle(at, radius, fill, isOut ? SvgWriter.FAINT : SvgWriter.INK, 2);
         if (status == Status.LEADING) {
-            drawing.drawCircle(at, radius + 4, "none", SvgWriter.INK, 2.6);
+            drawCrown(drawing, at.plusScaled(UP, radius + 2), radius);
         } else if (status == Status.DOWN) {
             drawing.drawCross(at, radius, "#c22e0b", 2.6);
         }
@@ -230,8 +241,19 @@ final class RoundPanel {
         }
     }
 
+    /** Draws the crown of {@code stage.js}, standing on {@code base}. */
+    private static void drawCrown(SvgWriter drawing, Point base, double radius) {
+        double[][] corners = {{-0.5, 0.82}, {-0.24, 0.45}, {0, 1}, {0.24, 0.45}, {0.5, 0.82}, {0.41, 0}, {-0.41, 0}};
+        List<String> points = new ArrayList<>();
+        for (double[] corner : corners) {
+            points.add(base.plusScaled(new Point(1.1 * corner[0], -CROWN_HEIGHT * corner[1]), radius)
+                    .toString());
+        }
+        drawing.fillShape("M" + String.join("L", points), "#e2a100");
+    }
+
     /**
-     * Draws the label of an arrow at a position where it hides no node, no other label, and as few arrows as possible.
+     * Draws the label of an arrow at a position where it hides no node, no other label, and no arrow.
      * It hides a part of the ring only if there is no other room. If there is no position at all, the label is omitted,
      * and only the caption below the panel names the message.
      *
@@ -240,7 +262,7 @@ final class RoundPanel {
     private boolean drawLabel(Curve curve, List<Curve> all) {
         Placement placement = placeLabel(curve, all, false);
         boolean hasLine = !curve.arrow().label().content().isEmpty();
-        if (isRing && hasLine && (placement == null || hidesRing(placement.box()))) {
+        if (hasLine && (placement == null || hidesRing(placement.box()))) {
             placement = placeLabel(curve, all, true);
         }
         if (placement == null) {
@@ -249,7 +271,8 @@ final class RoundPanel {
         Box best = placement.box();
         List<String> bestLines = placement.lines();
         occupied.add(best);
-        if (hasLine) {
+        Point middle = curve.pointAt(0.5);
+        if (hasLine || best.nearestPointTo(middle).distanceTo(middle) > MAX_UNCONNECTED_GAP) {
             // Connect the label to its arrow: with several messages in transit, position alone is ambiguous.
             drawing.drawLine(
                     "M" + curve.pointAt(0.45) + "L" + best.nearestPointTo(curve.pointAt(0.45)), SvgWriter.FAINT, 1, "");
@@ -288,11 +311,8 @@ final class RoundPanel {
             }
             for (int i = 0; i < places.size() && i < leastCost; i++) {
                 Box box = places.get(i);
-                double cost = isFree(box)
-                        ? i
-                                + 2 * lines.size()
-                                + 12 * countCoveredArrowPoints(box, all)
-                                + (hidesRing(box) ? RING_COST : 0)
+                double cost = isFree(box) && !cutsArrow(box, all)
+                        ? i + 2 * lines.size() + (hidesRing(box) ? RING_COST : 0)
                         : Double.MAX_VALUE;
                 if (cost < leastCost) {
                     leastCost = cost;
@@ -355,13 +375,14 @@ final class RoundPanel {
                 && occupied.stream().noneMatch(box::overlaps);
     }
 
-    private static int countCoveredArrowPoints(Box box, List<Curve> curves) {
-        int hidden = 0;
+    private static boolean cutsArrow(Box box, List<Curve> curves) {
         for (Curve curve : curves) {
-            for (int i = 0; i <= 16; i++) {
-                hidden += box.overlaps(new Box(curve.pointAt(i / 16.0), 4, 4)) ? 1 : 0;
+            for (int i = 0; i <= 32; i++) {
+                if (box.overlaps(new Box(curve.pointAt(i / 32.0), 10, 10))) {
+                    return true;
+                }
             }
         }
-        return hidden;
+        return false;
     }
 }

@@ -12,19 +12,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Groups the steps that can share a sentence, without changing the order of any one node's steps. */
 final class StepGroups {
-    /** A step that each of the nodes takes. */
-    record Group(Step step, Set<Integer> nodes) {}
+    /** A step that each of the nodes takes. If their steps differ, {@code summary} is what they share; otherwise it is null. */
+    record Group(Step step, Set<Integer> nodes, String summary) {}
 
     /** Consecutive steps of one node that differ only in the other nodes; {@code place} is the index of the first. */
-    private record Series(int place, Step step, Set<Integer> others) {}
+    private record Series(int place, Step step, Set<Integer> others) {
+        Step toStep() {
+            return new Step(step.action(), step.node(), step.what(), List.copyOf(others), step.reason(), step.about());
+        }
+    }
 
     private StepGroups() {}
 
     /** Returns the groups in the order of their actions if {@code byAction} is set, or else of their first steps. */
     static List<Group> group(List<Step> steps, boolean byAction) {
+        return group(steps, byAction, step -> null);
+    }
+
+    /** Also groups different steps for which {@code summarize} returns the same text, and not null. */
+    static List<Group> group(List<Step> steps, boolean byAction, Function<Step, String> summarize) {
         Comparator<Series> byPlace = Comparator.comparingInt(Series::place);
         Comparator<Series> order = byAction
                 ? Comparator.comparing((Series series) -> series.step().action())
@@ -34,18 +44,20 @@ final class StepGroups {
         List<Group> groups = new ArrayList<>();
         while (!queues.isEmpty()) {
             Series next = Collections.min(queues.stream().map(Deque::getFirst).toList(), order);
-            Step step = next.step();
+            Step step = next.toStep();
+            String summary = summarize.apply(step);
+            boolean areAllSame = true;
             Set<Integer> nodes = new TreeSet<>();
             for (Deque<Series> queue : queues) {
-                if (areAlike(queue.getFirst().step(), step)
-                        && queue.getFirst().others().equals(next.others())) {
+                Series own = queue.getFirst();
+                boolean isSame = areAlike(own.step(), step) && own.others().equals(next.others());
+                if (isSame || (summary != null && summary.equals(summarize.apply(own.toStep())))) {
+                    areAllSame &= isSame;
                     nodes.add(queue.removeFirst().step().node());
                 }
             }
             queues.removeIf(Deque::isEmpty);
-            groups.add(new Group(
-                    new Step(step.action(), 0, step.what(), List.copyOf(next.others()), step.reason(), step.about()),
-                    nodes));
+            groups.add(new Group(step, nodes, areAllSame ? null : summary));
         }
         return groups;
     }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs a textbook exercise for the textbook mode of the browser playground, and returns the same captions and figures
- * as {@code sim run}.
+ * Runs a textbook exercise for the textbook mode of the browser playground, and returns the same figures as {@code sim run},
+ * with {@linkplain SlideCaptions shorter captions}.
  */
 public final class TextbookExerciseRunner {
     /** The maximum number of rounds sent to the web page. */
@@ -53,6 +53,7 @@ public final class TextbookExerciseRunner {
             String svg = request.has("laps") ? figure.drawLaps(first, last) : figure.drawRounds(first, last);
             return new JsonLine().withWholeText("figure", svg).toString();
         }
+        SlideCaptions slides = new SlideCaptions(captions, rounds);
         List<Round> all = new ArrayList<>(List.of(rounds.start()));
         all.addAll(rounds.selectRounds(1, MAX_ROUNDS));
         Map<String, Long> sent = new LinkedHashMap<>();
@@ -67,8 +68,8 @@ public final class TextbookExerciseRunner {
                     new JsonLine()
                             .with("at", round.atNanos())
                             .with("heading", captions.formatHeading(round))
-                            .withWholeText("caption", String.join("\n", captions.describeRound(round)))
-                            .withWholeText("waits", String.join("\n", captions.describeSteps(round.waits())))
+                            .withWholeText("caption", String.join("\n", slides.describeRound(round)))
+                            .withWholeText("waits", String.join("\n", slides.describeWaits(round)))
                             .with("rules", listRulesInUse(round))
                             .withWholeText("count", captions.describeMessageCounts(sent))
                             .with(

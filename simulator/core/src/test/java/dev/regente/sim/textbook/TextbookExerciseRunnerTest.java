@@ -111,6 +111,26 @@ class TextbookExerciseRunnerTest {
                         "2 waits for an answer from 3.");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bully, nodes: 10, down: [10], starters: [3]     | 2 | en | 4 to 9 answer OK, because they are higher than 3. 4 to 9 each send ELECTION to all higher nodes, because they hold their own election.
+            bully, nodes: 10, down: [10], starters: [3]     | 2 | pt | 4 a 9 respondem OK, pois são maiores que 3. 4 a 9 enviam ELECTION a todos os nós maiores, pois fazem a própria eleição.
+            bully, nodes: 10, down: [5, 10], starters: [2]  | 3 | en | 4 and 6 to 9 answer OK, because they are higher than the senders.
+            bully, nodes: 4, down: [1], starters: [4], wins: smallest | 2 | en | 2 and 3 each send ELECTION to all smaller nodes, because they hold their own election.
+            ring, nodes: 6, starters: [1, 3, 5]             | 1 | en | 1, 3 and 5 each send ELECTION to the next node.
+            ring, nodes: 6, starters: [1]                   | 1 | en | 1 sends ELECTION [1] to 2, because 2 is next on the ring.
+            chang-roberts, nodes: 6, starters: [1, 3]       | 2 | en | 2 and 4 each send ELECTION to the next node, because their own id is higher than the received one.
+            """)
+    void pageMergesSentencesThatDifferOnlyInTheirNodes(String cluster, int round, String language, String end) {
+        Scenario scenario = scenario(cluster, null);
+        ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(scenario);
+        SlideCaptions slides = new SlideCaptions(
+                new RoundCaptions(language.equals("pt"), scenario.cluster().smallestWins()), rounds);
+
+        assertThat(String.join(" ", slides.describeRound(rounds.all().get(round - 1))))
+                .endsWith(end);
+    }
+
     @Test
     void ringIsToldWithItsLists() {
         ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(

@@ -112,7 +112,7 @@ class TextbookIT extends PlaygroundFixture {
                 .isEqualTo("worst");
         assertThat(browser.countElements("#book-rules [aria-current]")).isOne();
         assertThat(browser.readText("#book-rules [aria-current]")).contains("receives ELECTION answers OK");
-        assertThat(browser.readText("#book-waits")).contains("5 waits for an answer from 6.");
+        assertThat(browser.readText("#book-waits")).contains("1 to 5 wait for an answer from the higher nodes.");
         browser.saveScreenshot("textbook-rules");
     }
 
@@ -173,6 +173,33 @@ class TextbookIT extends PlaygroundFixture {
         assertThat(browser.evaluateLong(size.formatted("#book-caption"))).isGreaterThanOrEqualTo(18);
         assertThat(browser.evaluateLong(size.formatted("#book-rules li"))).isGreaterThanOrEqualTo(15);
         assertThat(measure("#book-rules", "bottom")).isLessThanOrEqualTo(measure("#book-notes", "bottom"));
+    }
+
+    @Test
+    void everyRoundShowsItsRulesAndWholeArrowsOnAProjector() {
+        enter();
+        browser.emulateViewport(1024, 768);
+        for (int language = 0; language < 2; language++) {
+            for (Object preset : (List<?>) browser.evaluate("Object.keys(Exercise.PRESETS)")) {
+                select("preset", preset.toString());
+                assertThat(findHiddenParts()).as("%s", preset).isEmpty();
+            }
+            act("language");
+        }
+    }
+
+    private List<?> findHiddenParts() {
+        return (List<?>) browser.evaluate("""
+                playground.page.textbook.result.rounds.flatMap((_, round) => {
+                  playground.page.textbook.go(round);
+                  const all = selector => [...document.querySelectorAll(selector)];
+                  const bottom = element => element.getBoundingClientRect().bottom;
+                  const points = all('#book-panel .message path').flatMap(path =>
+                    Array.from({length: path.getTotalLength()}, (_, length) => path.getPointAtLength(length)));
+                  const labels = all('#book-panel rect[x]').filter(box => points.some(point => box.isPointInFill(point)));
+                  const rules = all('#book-rules [aria-current]').filter(rule => bottom(rule) > bottom(all('#book-notes')[0]));
+                  return [...labels, ...rules].map(each => `round ${round}: ${each.outerHTML}`);
+                })""");
     }
 
     @Test

@@ -150,17 +150,27 @@ class Textbook {
     this.form.elements.wins.value = exercise.smallest ? "smallest" : "highest";
     this.drawPanel(shown);
     this.showRules(shown.rules);
-    this.write("waits", shown.waits);
+    this.writeSentences("waits", shown.waits);
     this.write("heading", shown.heading);
-    this.write("caption", [shown.caption || words.allUp, round === 0 && exercise.starters.length ? Words.fill(words.noticing, [exercise.starters.join(", ")]) : ""].join("\n").trim());
+    this.writeSentences("caption", [shown.caption || words.allUp, round === 0 && exercise.starters.length ? Words.fill(words.noticing, [exercise.starters.join(", ")]) : ""].join("\n").trim());
     this.write("count", isEnd ? "" : shown.count);
-    this.write("answer", isEnd ? answer : "");
+    this.writeSentences("answer", isEnd ? answer : "");
     this.write("place", Words.fill(words.place, [round, last]));
     this.write("hint", words.hints[round > 0 ? "later" : last > 0 ? "step" : this.tool]);
     this.button("crashTool").setAttribute("aria-pressed", String(this.tool === "crash"));
     this.button("noticeTool").setAttribute("aria-pressed", String(this.tool === "notice"));
     this.button("first").disabled = this.button("back").disabled = round === 0;
     this.button("next").disabled = this.button("last").disabled = round === last;
+    this.element("notes").scrollTop = 0;
+    this.keepRulesInView();
+  }
+
+  /** Leaves out the other rules if one that is in use would be below the edge. */
+  keepRulesInView() {
+    const side = this.element("side");
+    side.classList.remove("tight");
+    const edge = this.element("notes").getBoundingClientRect().bottom;
+    side.classList.toggle("tight", [...side.querySelectorAll("[aria-current]")].some(rule => rule.getBoundingClientRect().bottom > edge));
   }
 
   /** Lists the algorithm's rules, and marks those whose numbers the simulator gives for this round. */
@@ -170,6 +180,7 @@ class Textbook {
     this.element("open-cases").textContent = words.openCases[["bully", "coulouris"].includes(algorithm) ? "bully" : "ring"];
     this.element("rules").replaceChildren(...rules.map((rule, place) => {
       const item = document.createElement("li");
+      item.value = place + 1;
       item.textContent = rule.replace(/\[([^|]*)\|([^\]]*)]/g, smallest ? "$2" : "$1");
       if (inUse.includes(place + 1)) item.setAttribute("aria-current", "step");
       return item;
@@ -213,6 +224,11 @@ class Textbook {
 
   write(name, text) { this.element(name).textContent = text; }
 
+  /** Makes a paragraph of each line. */
+  writeSentences(name, lines) {
+    this.element(name).replaceChildren(...lines.split("\n").map(line => Object.assign(document.createElement("p"), {textContent: line})));
+  }
+
   // ---- keeping it
 
   async saveFigure() {
@@ -243,6 +259,7 @@ class Textbook {
     algorithm.addEventListener("change", () => this.change(() => ({...this.exercise, algorithm: algorithm.value, later: []}), 0));
     wins.addEventListener("change", () => this.change(() => ({...this.exercise, smallest: wins.value === "smallest", later: []}), 0));
     ids.addEventListener("input", () => this.typeIds());
+    window.addEventListener("resize", () => this.keepRulesInView());
     ids.addEventListener("focus", () => ids.select());
     this.element("panel").addEventListener("click", event => {
       const node = event.target.closest("[data-node]");
