@@ -62,6 +62,7 @@ class JudgedGuaranteesTest {
     @CsvSource(delimiter = '|', textBlock = """
         safety: leased      | latency: 150ms, loss: 5% | { at: 2s, crash: 1 }                             | the network loses
         safety: tokens      | latency: 200ms | { at: 2s, crash: 1 }                                       | at most 133 ms
+        safety: tokens      | latency: { uniform: [1ms, 200ms] } | { at: 2s, crash: 1 }                    |
         algorithm: database | loss: 20%      | { at: 2s, crash: 1 }                                       | lease store
         safety: leased      | loss: 0%       | { at: 1s, slow-link: any--any, by: 220ms }                 | no-message-faults
         safety: leased      | straggle: 2%   | { at: 2s, crash: 1 }, { at: 5s, slow-link: any->any, by: 150ms } | lost or late
