@@ -360,7 +360,9 @@ final class RoundPanel {
                     Math.signum(Math.rint(4 * left.x())) * width, Math.signum(Math.rint(4 * left.y())) * height);
             places.add(new Box(corner.plusScaled(diagonal, 0.5), width, height));
         }
-        for (double gap : new double[] {8, 18, 30, 44, 64, 90, 120}) {
+        // The legend names the type too, so a label without content is not worth a place beyond other arrows.
+        boolean hasContent = !curve.arrow().label().content().isEmpty();
+        for (double gap : hasContent ? new double[] {8, 18, 30, 44, 64, 90, 120} : new double[] {8, 18, 30}) {
             for (double share : new double[] {0.5, 0.3, 0.7, 0.1, 0.9}) {
                 places.add(new Box(curve.pointAt(share).plusScaled(left, clear + gap), width, height));
                 places.add(new Box(curve.pointAt(share).plusScaled(left, -clear - gap), width, height));
