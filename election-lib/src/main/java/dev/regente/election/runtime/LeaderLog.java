@@ -435,23 +435,32 @@ final class LeaderLog {
     private void warnOfSlowness(long now) {
         Optional<PauseLimits.Starvation> starvation = view.findStarvation();
         Optional<String> unheard = view.findLeaderKnownByHearsay().map(LogPhrases::formatNode);
-        if (hearsayReminder.updateAndCheckDue(unheard.isPresent() && starvation.isEmpty(), now)) {
+        if (hearsayReminder.updateAndCheckDue(
+                unheard.isPresent()
+                        && starvation
+                                .filter(it -> hasLostLeaderSince(it.sinceNanos()))
+                                .isEmpty(),
+                now)) {
             warn.accept(" gets nothing from " + unheard.get() + ", and knows that leader only through other nodes (by"
                     + " hearsay). Check the link between this node and " + unheard.get() + ".");
         }
         Optional<String> slowness =
                 view.describeTimingProblem().or(() -> starvation.map(PauseLimits.Starvation::description));
-        if (slownessReminder.updateAndCheckDue(slowness.isPresent() && starvation.isEmpty(), now)
+        boolean hasSlowLinkOrDisk = !slowness.equals(starvation.map(PauseLimits.Starvation::description));
+        if (slownessReminder.updateAndCheckDue(hasSlowLinkOrDisk, now)
                 || (starvation.filter(this::costsLeaders).isPresent()
                         && starvationReminder.updateAndCheckDue(true, now))) {
             warn.accept(" may fail to become or stay the leader: " + slowness.get() + ".");
         }
     }
 
+    private boolean hasLostLeaderSince(long nanos) {
+        return leaderLostNanos != null && leaderLostNanos - nanos >= 0;
+    }
+
     /** Returns whether pauses and losses of the leader have both gone on for longer than in a slow start. */
     private boolean costsLeaders(PauseLimits.Starvation starvation) {
-        return leaderLostNanos != null
-                && leaderLostNanos - starvation.sinceNanos() >= WARN_AFTER_NANOS
+        return hasLostLeaderSince(starvation.sinceNanos() + WARN_AFTER_NANOS)
                 && starvation.untilNanos() - starvation.sinceNanos() >= WARN_AFTER_NANOS;
     }
 

@@ -15,7 +15,7 @@ final class TimingCheck {
     private TimingCheck() {}
 
     /**
-     * Names a starved process as the cause instead, because its pauses lengthen all that it measures. Only a disk that is
+     * Names a starved process as the cause instead, because its pauses lengthen all that it measures. Only a link or a disk that is
      * much slower than those pauses is still named too.
      */
     static Optional<String> describeProblem(
@@ -27,9 +27,9 @@ final class TimingCheck {
         if (starvation.isEmpty()) {
             return slowness;
         }
-        boolean hasSlowDisk =
-                slowness.isPresent() && writeNanos > 3 * starvation.get().longestNanos();
-        return Optional.of(starvation.get().description() + (hasSlowDisk ? ". Besides, " + slowness.get() : ""));
+        boolean hasOtherCause = slowness.isPresent()
+                && Math.max(roundTripNanos, writeNanos) > 3 * starvation.get().longestNanos();
+        return Optional.of(starvation.get().description() + (hasOtherCause ? ". Besides, " + slowness.get() : ""));
     }
 
     /**

@@ -423,4 +423,20 @@ class LeaderLogTest {
                 .asString()
                 .contains("shorter than both the timeout (3000 ms) and the lease (500 ms)");
     }
+
+    @Test
+    void pausesThatCostNoLeaderHideNoOtherWarning() {
+        for (int second = 0; second < 30; second++) {
+            pauses.observe(now - SECOND / 5, now);
+            if (second == 5) {
+                hearsay = Optional.of(N3);
+                slowness = Optional.of("a round trip takes 2000 ms");
+            }
+            advanceSeconds(1);
+        }
+        assertThat(lines)
+                .hasSize(2)
+                .anyMatch(line -> line.contains("Check the link"))
+                .anyMatch(line -> line.contains("a round trip"));
+    }
 }

@@ -66,7 +66,7 @@ class PauseLimitsTest {
     }
 
     @Test
-    void starvedProcessBlamesNoLinkButAMuchSlowerDisk() {
+    void starvedProcessBlamesOnlyAMuchSlowerLinkOrDisk() {
         pause(3, 600);
         ElectionSettings settings = ElectionSettings.of(NodeId.of(1), Roster.of(3), SafetyLevel.LEASED);
         var starvation = DEFAULT.findStarvation(history, now);
@@ -75,5 +75,8 @@ class PauseLimitsTest {
         assertThat(TimingCheck.describeProblem(settings, MS, 2_000 * MS, starvation)
                         .orElseThrow())
                 .contains("overloaded", "a disk write 2000 ms");
+        assertThat(TimingCheck.describeProblem(settings, 2_000 * MS, 0, starvation)
+                        .orElseThrow())
+                .contains("overloaded", "a majority takes 2000 ms");
     }
 }
