@@ -9,7 +9,7 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /**
  * In a long sweep, runs each jqwik property that has a fixed seed from the sweep's {@linkplain Seeds seed} instead, with ten times as
- * many tries. jqwik finds this hook on the class path.
+ * many tries. The importer's rules are frozen, so its properties get a third of that. jqwik finds this hook on the class path.
  */
 public final class PropertySweeps implements AroundPropertyHook {
     private static final int FACTOR = 10;
@@ -25,7 +25,8 @@ public final class PropertySweeps implements AroundPropertyHook {
         if (Seeds.LONG && attributes.seed().isPresent()) {
             int tries = attributes.tries().orElseThrow();
             attributes.setSeed(Integer.toString(Seeds.first()));
-            attributes.setTries(Seeds.count(tries, FACTOR * tries));
+            boolean isFrozen = context.containerClass().getPackageName().startsWith("dev.regente.sales.file");
+            attributes.setTries(Seeds.count(tries, FACTOR * tries / (isFrozen ? 3 : 1)));
         }
         return property.execute();
     }
