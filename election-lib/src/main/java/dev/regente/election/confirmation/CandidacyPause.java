@@ -1,8 +1,10 @@
 package dev.regente.election.confirmation;
 
+import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
+import java.util.TreeSet;
 
 /**
  * Lets the other candidates go first after this node has failed to get or keep a lease that is shorter than the timeout
@@ -16,12 +18,14 @@ final class CandidacyPause {
     private static final String FIELD = "pausesCandidacy";
     /** The voters wait one timeout for a winner, and then need time for an election without it. */
     private static final int TIMEOUTS_AFTER_LATE_ACKS = 3;
-    /** The time that each further node of a distant minority takes to fail in the same way. */
-    private static final int TIMEOUTS_FOR_FURTHER_NODE = 5;
+    /** Before that, a winner waits for its acknowledgements for up to two timeouts. */
+    private static final int TIMEOUTS_AFTER_OTHER_WINNER = TIMEOUTS_AFTER_LATE_ACKS + 2;
 
     private final LocalNode node;
     private final Leader leader;
     private boolean isActive;
+    /** After late acknowledgements: this node, and those that have won since. Otherwise empty. */
+    private final TreeSet<NodeId> winners = new TreeSet<>();
 
     CandidacyPause(LocalNode node, Leader leader) {
         this.node = node;
@@ -43,19 +47,25 @@ final class CandidacyPause {
                 && leader.isAwaitingAcks()
                 && !leader.holdsToken()
                 && 1 + node.otherVoters().stream().filter(leader::hasAck).count() >= node.quorum()) {
-            long minority = Math.min(countOtherCandidates(), node.otherVoters().size() / 2);
-            begin(TIMEOUTS_AFTER_LATE_ACKS + TIMEOUTS_FOR_FURTHER_NODE * Math.max(0, minority - 1));
+            begin(TIMEOUTS_AFTER_LATE_ACKS);
+            if (isActive) {
+                winners.add(node.self());
+            }
         }
     }
 
-    private long countOtherCandidates() {
-        return node.otherVoters().stream()
-                .filter(each -> leader.hasAck(each) && !leader.ineligible.contains(each))
-                .count();
+    /**
+     * Prolongs a pause after late acknowledgements, once for each further winner. That node may be distant too, and the two
+     * would otherwise take turns for ever.
+     */
+    void onOtherWinner(NodeId winner) {
+        if (!winners.isEmpty() && winners.add(winner)) {
+            node.startTimer(END, TIMEOUTS_AFTER_OTHER_WINNER * node.settings().timeoutNanos());
+        }
     }
 
-    private void begin(long timeouts) {
-        if (countOtherCandidates() > 0) {
+    private void begin(int timeouts) {
+        if (node.otherVoters().stream().anyMatch(each -> leader.hasAck(each) && !leader.ineligible.contains(each))) {
             isActive = true;
             node.startTimer(END, timeouts * node.settings().timeoutNanos());
         }
@@ -64,12 +74,18 @@ final class CandidacyPause {
     void end() {
         if (isActive) {
             isActive = false;
+            winners.clear();
             node.stopTimer(END);
         }
     }
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
     void saveOrRestoreFields(StateFields state) {
-        isActive = state.optional(FIELD, isActive) && state.flag(FIELD, true);
+        isActive = state.optional(FIELD, isActive);
+        if (isActive) {
+            state.nodes(FIELD, winners);
+        } else {
+            winners.clear();
+        }
     }
 }

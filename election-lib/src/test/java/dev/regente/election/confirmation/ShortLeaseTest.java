@@ -11,6 +11,7 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.Cannot;
 import dev.regente.election.protocol.ElectionMessage.Election;
 import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
+import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
@@ -126,6 +127,18 @@ class ShortLeaseTest {
         }
         node.fire(Candidate.DEADLINE);
         assertThat(declinesNomination()).isEqualTo(stepsAside);
+    }
+
+    @Test
+    void eachFurtherWinnerProlongsThePauseOnce() {
+        winnerWithLateAcknowledgementsStepsAsideForAnotherCandidate(3_000, true, true, true);
+        assertThat(node.effects.timers()).containsEntry(CandidacyPause.END, 9_000L);
+        node.effects.pass(3_000);
+        for (long term = 2; term <= 3; term++) {
+            node.receive(2, new Heartbeat(term, 0, false, null));
+            node.effects.pass(1_000);
+        }
+        assertThat(node.effects.timers()).containsEntry(CandidacyPause.END, 13_000L);
     }
 
     /** The leader itself may be distant, if the preferred node has a close majority. */
