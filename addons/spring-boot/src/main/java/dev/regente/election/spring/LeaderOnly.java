@@ -58,6 +58,21 @@ import java.lang.annotation.Target;
  * <p>A failed component is tried again after 1 s, and the pause doubles up to one minute. So is a listener container
  * after a fatal error: Kafka's, for example, when the broker refuses its credentials or the handler throws an
  * {@code Error}. JMS containers report no fatal errors.
+ *
+ * <p>These rules hold for less common components:
+ *
+ * <ul>
+ *   <li>Other {@code Lifecycle} beans start as they would without Regente. A plain {@code Lifecycle} bean that a
+ *       component uses starts on every instance.
+ *   <li>If a {@code @Bean} method returns an interface, annotate the method, because it hides the annotation of the
+ *       class. Otherwise the start may be refused, and a lazy bean never runs.
+ *   <li>If your code stops a listener container just before a transfer, Regente still waits for its handler. The
+ *       exceptions are RabbitMQ's direct container and old versions of Spring Kafka, such as that of Spring Boot 3.0,
+ *       which do not tell whether a handler still runs.
+ *   <li>After a refresh of a {@code @RefreshScope} component, the leader stops the old object and starts the new one.
+ *       Spring calls the old object's destroy methods first, so its {@code stop()} must work after them.
+ *   <li>A component of the scope {@code prototype} is refused.
+ * </ul>
  */
 @Target({ElementType.METHOD, ElementType.TYPE, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
