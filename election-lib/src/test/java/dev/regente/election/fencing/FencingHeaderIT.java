@@ -11,10 +11,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -43,12 +39,6 @@ class FencingHeaderIT {
     void stop() {
         server.stop(0);
         handlers.shutdown();
-    }
-
-    private int sendAsLeader(HttpClient client, long token, String body) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(mailUri()).POST(BodyPublishers.ofString(body));
-        request.header(FencingHeader.NAME, FencingHeader.format(token));
-        return client.send(request.build(), BodyHandlers.discarding()).statusCode();
     }
 
     private URI mailUri() {
@@ -83,8 +73,7 @@ class FencingHeaderIT {
 
     @Test
     void threadsOfOneLeaderAreAllAccepted() throws Exception {
-        HttpClient client = HttpClient.newHttpClient();
-        runOnThreads(3, thread -> assertThat(sendAsLeader(client, 3, "mail " + thread))
+        runOnThreads(3, thread -> assertThat(send(FencingHeader.format(3), "mail " + thread))
                 .isEqualTo(204));
         assertThat(stored).containsExactlyInAnyOrder("mail 0", "mail 1", "mail 2");
     }

@@ -55,7 +55,8 @@ class NodeLogIT {
     }
 
     private void enableLog(Duration lease) {
-        n1.beforeStart = loop -> loop.enableLeaderLog(Roster.of(2), true, 10_000, Duration.ofMinutes(10), lease);
+        n1.beforeStart = loop -> loop.enableLeaderLog(
+                Roster.of(2), true, 10_000, Duration.ofMinutes(10), new PauseLimits(PauseLimits.NONE, lease.toNanos()));
     }
 
     @AfterEach
