@@ -46,6 +46,12 @@ class TokenRowTest {
     }
 
     @Test
+    void lockTimeoutOfMySqlIsNoDeadlock() {
+        SQLException timeout = new SQLException("Lock wait timeout exceeded", "40001", 1205);
+        assertThat(failToLock("MySQL", timeout)).isSameAs(timeout);
+    }
+
+    @Test
     void serializationFailureIsNoDeadlock() {
         SQLException conflict = new PSQLException("conflict", PSQLState.SERIALIZATION_FAILURE);
         assertThat(failToLock("PostgreSQL", conflict)).isSameAs(conflict);
