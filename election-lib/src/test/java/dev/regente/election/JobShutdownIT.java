@@ -167,6 +167,20 @@ class JobShutdownIT {
     }
 
     @Test
+    void namedElectionHasItsOwnJobStopTimeout() throws Exception {
+        ElectionNode many = builder().buildNode().start();
+        node = many;
+        election = many.election("duty")
+                .jobStopTimeout(Duration.ZERO)
+                .whileLeader(lead -> {})
+                .open();
+        election.local().state.callbacks.workClock = clock::get;
+        CompletableFuture<Void> run = beginRun(createBlockingJob());
+        await(inBackground(many::close)::isDone);
+        assertThat(run).isNotDone();
+    }
+
+    @Test
     void limitOfWhileLeaderOverridesJobStopTimeout() throws Exception {
         start(builder().whileLeader(lead -> {}, Duration.ofSeconds(2)).jobStopTimeout(Duration.ofDays(1)));
         CompletableFuture<Void> run = beginRun(createBlockingJob());
