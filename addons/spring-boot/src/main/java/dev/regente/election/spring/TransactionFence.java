@@ -17,7 +17,8 @@ package dev.regente.election.spring;
  * during the commit, as from a {@code BEFORE_COMMIT} listener, checks the token at once.
  *
  * <p>The fence does not order transactions, so yours must lock what it reads. Do not mix it with the methods of {@link
- * dev.regente.election.fencing.JdbcGuard} that lock first.
+ * dev.regente.election.fencing.JdbcGuard} that lock first. A transaction that outlasts twice {@code
+ * regente.fence-timeout} gets a warning, once for each token, because it may be waiting for a frozen leader's rows.
  *
  * <p>The transaction must use the application's only or {@code @Primary} {@code DataSource}. Thread-safe.
  *

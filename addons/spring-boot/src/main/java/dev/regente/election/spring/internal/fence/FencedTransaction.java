@@ -39,6 +39,7 @@ final class FencedTransaction implements TransactionSynchronization {
     private @Nullable Runnable endIdleLimit;
 
     private @Nullable RuntimeException refusal;
+    private Runnable endWatch = () -> {};
 
     /** Checks the token, and locks the database row that stores the resource's highest token. */
     @FunctionalInterface
@@ -88,6 +89,11 @@ final class FencedTransaction implements TransactionSynchronization {
             }
             throw e;
         }
+    }
+
+    /** Sets the action that ends {@link FenceWaits#watchTransaction}, which runs after the commit or rollback. */
+    void setEndWatch(Runnable action) {
+        endWatch = action;
     }
 
     /** Makes sure that the transaction does not commit. */
@@ -149,6 +155,7 @@ final class FencedTransaction implements TransactionSynchronization {
 
     @Override
     public void afterCompletion(int status) {
+        endWatch.run();
         // If the token has not passed its check, roll back here, because Spring rolls back only a transaction that it
         // has begun. A method that is called after a commit merely joins the connection of the finished transaction,
         // and its writes would be committed when auto-commit is restored.
