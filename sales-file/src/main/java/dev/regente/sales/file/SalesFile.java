@@ -123,11 +123,11 @@ public final class SalesFile {
         unclearAmount = file.columns().headerError().orElse(null);
     }
 
-    /** Returns the time zone of the shop. */
     boolean skipsQuestions() {
         return options.answers().skipsQuestions();
     }
 
+    /** Returns the time zone of the shop. */
     ZoneId zone() {
         return options.zone();
     }

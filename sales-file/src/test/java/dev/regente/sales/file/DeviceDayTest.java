@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -131,6 +132,38 @@ class DeviceDayTest {
                         line.time(),
                         line.time().getDayOfMonth() * 100 + line.time().getHour()))
                 .toList();
+    }
+
+    @Test
+    void importThatWasInterruptedBeforeItsEveningAsksWhenItIsRepeated() throws IOException {
+        List<Line> day = new ArrayList<>(
+                Collections.nCopies(SaleBatch.SIZE, tickets("10T15:00").get(0)));
+        day.addAll(tickets("11T01:00"));
+        servers.importFile(Form.TEXT, tickets("11T15:00"), SHOP, SHOP);
+        ImportedSales complete = servers.copyAnswering(OtherDays.NEW);
+        complete.importFile(Form.TEXT, day, SHOP, SHOP);
+        ImportedSales interrupted = complete.copyAnswering(OtherDays.UNANSWERED);
+        interrupted.sales.remove(List.copyOf(complete.sales.keySet()).get(day.size()));
+
+        interrupted.importFile(Form.TEXT, day, SHOP, SHOP);
+        assertThat(interrupted.question).extracting(OtherDays.Question::line).isEqualTo(day.size() + 1);
+
+        interrupted.otherDays = OtherDays.NEW;
+        interrupted.importFile(Form.TEXT, day, SHOP, SHOP);
+        assertThat(interrupted.sales).isEqualTo(complete.sales);
+    }
+
+    @Test
+    void repeatedFileOfWholeBatchesAsksNothingAboutLinesBeforeItsLastSale() throws IOException {
+        List<Line> days = new ArrayList<>(tickets("11T01:00"));
+        days.addAll(Collections.nCopies(SaleBatch.SIZE, tickets("12T15:00").get(0)));
+        servers.importFile(Form.TEXT, tickets("11T15:00"), SHOP, SHOP);
+        servers.otherDays = OtherDays.RECORDED;
+        servers.importFile(Form.TEXT, days, SHOP, SHOP);
+        servers.otherDays = OtherDays.UNANSWERED;
+
+        assertThat(servers.importFile(Form.TEXT, days, SHOP, SHOP)).contains("other-day-left-out");
+        assertThat(servers.sales).hasSize(days.size());
     }
 
     @Test
