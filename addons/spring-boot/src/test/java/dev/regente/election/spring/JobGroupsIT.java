@@ -237,7 +237,12 @@ class JobGroupsIT {
     @Test
     void witnessRunsAGroupOnlyUntilAnotherInstanceHasIt() throws Exception {
         String peers = "regente.peers=" + LoopbackPorts.peers(2) + "/witness";
-        var witness = startMail("witness", "regente.database=false", peers, "regente.node=2");
+        ConfigurableApplicationContext witness;
+        try (CapturedLog log = new CapturedLog()) {
+            witness = startMail("witness", "regente.database=false", peers, "regente.node=2");
+            await(() -> log.text().contains("is a witness, but runs the job group mail"));
+            assertThat(log.text()).contains("If the group still stays here, restart this instance");
+        }
         awaitRunOn("witness");
         assertThat(groups(witness)).containsKey("mail");
         // Between voters, a single group never moves.

@@ -45,7 +45,9 @@ final class WitnessStandby {
         if (now.self() && isWitness.getAsBoolean()) {
             LOG.warn(
                     "this instance is a witness, but runs the job group {} because no other instance has taken it. Start"
-                            + " an instance that has the group's jobs and is no witness",
+                            + " an instance that has the group's jobs and is no witness. If the group still stays"
+                            + " here, restart this instance: groups move only through a shared SlotStore that"
+                            + " overrides keepsRunsApart()",
                     group);
         }
     }
