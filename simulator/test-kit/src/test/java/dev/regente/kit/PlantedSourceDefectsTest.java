@@ -45,6 +45,14 @@ class PlantedSourceDefectsTest {
                     "down: [3]",
                     "{ at: 2s, crash: 1, for: 10ms }, { at: 2s, wipe: 1 }, { at: 3s, cut: 2--3 }, { at: 3s, restart: 3 }",
                     "(one-leader-per-term|one-leader-at-a-time)"),
+            // A restored disk keeps losing its admission, and must get time to follow only after the first one.
+            new Defect(
+                    "ElectionKernel",
+                    "public boolean isAdmitted() {",
+                    "int calls; public boolean isAdmitted() { if (++calls / 20 % 2 == 1) return true;",
+                    "nodes: 5",
+                    "{ at: 2s, crash: 5 }, { at: 2s, partition: [[1], [2, 3]] }, { at: 2s, restore: 1, to: 1s ago }",
+                    "followed-within-bound"),
             // A leader renews its term for no reason, and a follower that has flapped before must not pay for that.
             new Defect(
                     "RoleChanges",
