@@ -17,7 +17,7 @@
   <properties>
     <!-- The oldest and the newest that are supported. Compiled against the oldest: a newer one may have methods that it has not. -->
     <micrometer.oldest>1.9.0</micrometer.oldest>
-    <micrometer.newest>1.18.0</micrometer.newest>
+    <micrometer.newest>1.18.1</micrometer.newest>
   </properties>
 
   <dependencies>
