@@ -108,7 +108,7 @@ class LeaderOnlyProgramIT {
                 .isTrue();
         leads.set(false);
         assertThat(program.awaitExit(lead, Duration.ofMinutes(5))).isTrue();
-        process.onExit().get();
+        assertThat(process.isAlive()).isFalse();
         assertThat(status.get()).isEmpty();
     }
 
