@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,6 +40,12 @@ class FencingHeaderIT {
     void stop() {
         server.stop(0);
         handlers.shutdown();
+    }
+
+    private int sendAsLeader(long token, String body) throws Exception {
+        Map<String, String> headers = new HashMap<>();
+        headers.put(FencingHeader.NAME, FencingHeader.format(token));
+        return HttpAnswer.send("POST", mailUri(), headers, body).statusCode();
     }
 
     private URI mailUri() {
@@ -73,8 +80,7 @@ class FencingHeaderIT {
 
     @Test
     void threadsOfOneLeaderAreAllAccepted() throws Exception {
-        runOnThreads(3, thread -> assertThat(send(FencingHeader.format(3), "mail " + thread))
-                .isEqualTo(204));
+        runOnThreads(3, thread -> assertThat(sendAsLeader(3, "mail " + thread)).isEqualTo(204));
         assertThat(stored).containsExactlyInAnyOrder("mail 0", "mail 1", "mail 2");
     }
 
