@@ -98,10 +98,14 @@ class StalledStoreIT {
                     .buildNode()
                     .start());
         }
-        // Each node opens its own share first, so that the shares are equal.
+        // Each node opens its own share first, and is preferred for it. Without priorities or spread(), the highest
+        // node would win all elections after the stall, and no node has time for that many renewals.
         for (int round = 0; round < NODES; round++) {
             for (int duty = 0; duty < ELECTIONS; duty++) {
-                nodes.get((duty + round) % NODES).election("duty" + duty).open();
+                nodes.get((duty + round) % NODES)
+                        .election("duty" + duty)
+                        .priority(NODES - round)
+                        .open();
             }
             await(() -> listLeads().size() == ELECTIONS);
         }
