@@ -15,6 +15,7 @@ import dev.regente.election.schedule.SlotStore.Slot;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.tcp.LoopbackPorts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -238,17 +239,21 @@ class JobGroupsIT {
     void witnessRunsAGroupOnlyUntilAnotherInstanceHasIt() throws Exception {
         String peers = "regente.peers=" + LoopbackPorts.peers(2) + "/witness";
         ConfigurableApplicationContext witness;
+        long began = System.nanoTime();
         try (CapturedLog log = new CapturedLog()) {
             witness = startMail("witness", "regente.database=false", peers, "regente.node=2");
             await(() -> log.text().contains("is a witness, but runs the job group mail"));
             assertThat(log.text()).contains("If the group still stays here, restart this instance");
         }
+        assertThat(Duration.ofNanos(System.nanoTime() - began))
+                .as("the witness waits for three leases first")
+                .isGreaterThanOrEqualTo(
+                        groups(witness).get("mail").config().lease().multipliedBy(3));
         awaitRunOn("witness");
-        assertThat(groups(witness)).containsKey("mail");
         // Between voters, a single group never moves.
         startMail("voter", "regente.database=false", peers, "regente.node=1");
         awaitRunOn("voter");
-        await(() -> groups(witness).get("mail").explain().toString().contains("it is a witness"));
+        await(() -> groups(witness).get("mail").explain().toString().startsWith("follows"));
         assertNoSlotRanTwice();
     }
 
