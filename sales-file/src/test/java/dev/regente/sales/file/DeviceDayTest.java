@@ -153,6 +153,34 @@ class DeviceDayTest {
         assertThat(interrupted.sales).isEqualTo(complete.sales);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void interruptedImportAsksAlsoBesideARecordedLastLineOrAVoidedSale(boolean overlaps, boolean isVoided)
+            throws IOException {
+        LocalDateTime afternoon = LocalDateTime.parse("2025-07-10T15:00");
+        Line nextDay = new Line("ch_3QxNextDay", afternoon.plusDays(1), 30);
+        servers.importFile(Form.TEXT, List.of(nextDay, new Line("ch_3QxAlike", nextDay.time(), 25)), SHOP, SHOP);
+        List<Line> day = new ArrayList<>();
+        for (int i = 0; i < SaleBatch.SIZE; i++) {
+            day.add(new Line("ch_3QxSale" + i, afternoon, 40));
+        }
+        day.add(new Line("ch_3QxEvening", afternoon.plusHours(10), 25));
+        if (overlaps) {
+            day.add(nextDay);
+        }
+        servers.otherDays = OtherDays.NEW;
+        servers.importFile(Form.TEXT, day, SHOP, SHOP);
+        servers.sales.remove("ch_3QxEvening");
+        servers.sales.compute(
+                "ch_3QxSale0",
+                (id, sale) -> new RecordedSales.Recorded(
+                        id, sale.date(), sale.store(), "", sale.amount(), isVoided, Set.of()));
+        servers.otherDays = OtherDays.UNANSWERED;
+
+        servers.importFile(Form.TEXT, day, SHOP, SHOP);
+        assertThat(servers.question).extracting(OtherDays.Question::line).isEqualTo(SaleBatch.SIZE + 2);
+    }
+
     @Test
     void repeatedFileOfWholeBatchesAsksNothingAboutLinesBeforeItsLastSale() throws IOException {
         List<Line> days = new ArrayList<>(tickets("11T01:00"));
