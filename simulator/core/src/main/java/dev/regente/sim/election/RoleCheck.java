@@ -5,6 +5,7 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.internal.NodeRoles;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.PropertyType;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Checks the property {@code role-is-respected}: no witness and no observer is elected. */
-record RoleCheck(Scenario.Cluster cluster, DisturbanceTracker disturbances) implements Checker {
+record RoleCheck(DisturbanceTracker disturbances) implements Checker {
     /** Throws if a scenario needs a leader among nodes that may not lead. */
     static void refuseImpossibleRoles(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
@@ -37,7 +38,7 @@ record RoleCheck(Scenario.Cluster cluster, DisturbanceTracker disturbances) impl
     }
 
     private static void requireCandidate(Scenario.Cluster cluster, List<NodeId> voters, String who) {
-        if (voters.stream().allMatch(cluster::isWitness)) {
+        if (voters.stream().allMatch(new NodeRoles(cluster::member)::isWitness)) {
             throw new ScenarioException(
                     "cluster.settings.roles is " + cluster.settings().get(LibrarySettings.ROLES) + ", but " + who
                             + " must be a voter, because witnesses and observers never lead");
@@ -53,7 +54,7 @@ record RoleCheck(Scenario.Cluster cluster, DisturbanceTracker disturbances) impl
     public void after(Occurrence occurrence, World world) {
         NodeId node = occurrence.node();
         if (occurrence.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance)
-                && (cluster.isWitness(node)
+                && (disturbances.roles.isWitness(node)
                         || !disturbances.votersKnownTo(node, world).contains(node))) {
             world.violation(
                     PropertyType.ROLE_IS_RESPECTED.key(),

@@ -6,6 +6,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
+import dev.regente.sim.internal.NodeRoles;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.Assumption;
@@ -36,6 +37,7 @@ final class NodeHealth implements Checker {
     }
 
     private final Scenario.Cluster cluster;
+    private final NodeRoles roles;
     private final Simulation simulation;
     private final SystemRun system;
     private final LeaderView view;
@@ -49,6 +51,7 @@ final class NodeHealth implements Checker {
 
     NodeHealth(Scenario scenario, Simulation simulation, SystemRun system, LeaderView view, Assumptions assumptions) {
         this.cluster = scenario.cluster();
+        this.roles = new NodeRoles(cluster::member);
         this.simulation = simulation;
         this.system = system;
         this.view = view;
@@ -150,9 +153,9 @@ final class NodeHealth implements Checker {
     }
 
     private boolean outranksPossibleLeader(NodeId node) {
-        return !cluster.isWitness(node)
+        return !roles.isWitness(node)
                 && simulation.nodes().stream()
-                        .anyMatch(other -> cluster.byRank().compare(other, node) < 0 && couldWin(other));
+                        .anyMatch(other -> roles.byRank().compare(other, node) < 0 && couldWin(other));
     }
 
     private boolean hasHealthyQuorum() {
@@ -160,7 +163,7 @@ final class NodeHealth implements Checker {
     }
 
     private boolean couldWin(NodeId node) {
-        return reachesHealthyQuorum(node) && !cluster.isWitness(node);
+        return reachesHealthyQuorum(node) && !roles.isWitness(node);
     }
 
     /** Before the cluster is founded no node has a vote, so a healthy majority counts without votes. */
@@ -169,7 +172,7 @@ final class NodeHealth implements Checker {
                 .filter(node -> cluster.member(node).role() != Roster.Role.OBSERVER)
                 .toList();
         return !predatesRelease011
-                && !nodes.stream().filter(this::isAvailable).allMatch(cluster::isWitness)
+                && !nodes.stream().filter(this::isAvailable).allMatch(roles::isWitness)
                 && assumptions.holds(Assumption.NO_DISK_LOSS)
                 && nodes.stream().filter(simulation::isUp).noneMatch(node -> system.hasRegainedVote(node, simulation))
                 && 2 * nodes.stream().filter(this::isAvailable).count() > nodes.size();
