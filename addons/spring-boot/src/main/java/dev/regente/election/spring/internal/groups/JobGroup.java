@@ -113,10 +113,7 @@ public final class JobGroup implements PausableWork {
         work.awaitEnd(atMost.compareTo(QUIET_WAIT) < 0 ? atMost : QUIET_WAIT, requester, isNeeded);
         List<String> names = work.runningWorkNames(requester);
         if (!names.isEmpty() && isNeeded.getAsBoolean()) {
-            LOG.info(
-                    "waiting up to {} s for this work to end before giving up leadership: {}",
-                    atMost.toSeconds(),
-                    names);
+            LOG.info("waiting up to {} s for this leader-only work to end: {}", atMost.toSeconds(), names);
             work.awaitEnd(atMost, requester, isNeeded);
             names = work.runningWorkNames(requester);
         }
