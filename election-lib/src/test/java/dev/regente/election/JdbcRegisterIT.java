@@ -49,7 +49,8 @@ class JdbcRegisterIT {
     void namesThatTheDatabaseDoesNotDistinguishAreRefused() throws Exception {
         TestDatabase ignoresCase = new TestDatabase("jdbc:h2:mem:names;IGNORECASE=TRUE;DB_CLOSE_DELAY=-1");
         JdbcRegister quick = JdbcRegister.of(ignoresCase.source()).withInterval(Duration.ofMillis(50));
-        ElectionNode node = builder().register(quick).buildNode().start();
+        ElectionNode node =
+                builder().register(quick).lease(SingleNode.LEASE).buildNode().start();
         opened.add(node);
         assertThatThrownBy(
                         () -> start(Election.builder("Orders").register(quick).bind("127.0.0.1:0")))

@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,8 +32,9 @@ class PausedLeaderIT {
     private final List<Election> nodes = new ArrayList<>();
     private final List<String> suspicions = new CopyOnWriteArrayList<>();
     private final Semaphore mayEnd = new Semaphore(0);
-    private final AtomicInteger working = new AtomicInteger();
-    private volatile boolean isSlowToStop;
+    private final Map<Long, Integer> leaderByToken = new ConcurrentHashMap<>();
+    /** The token of the first leadership whose work has begun. */
+    private final CompletableFuture<Long> workToken = new CompletableFuture<>();
 
     @AfterEach
     void close() {
@@ -42,6 +45,7 @@ class PausedLeaderIT {
     private void start(int count, UnaryOperator<ElectionBuilder> settings) throws Exception {
         String peers = LoopbackPorts.peers(count);
         for (int id = 1; id <= count; id++) {
+            int self = id;
             ElectionBuilder builder = Election.builder("paused")
                     .node(id)
                     .peers(peers)
@@ -50,17 +54,12 @@ class PausedLeaderIT {
                     .listener(event -> {
                         if (event.kind() == ElectionEvent.Kind.SUSPECT) {
                             suspicions.add(event.reason());
+                        } else if (event.kind() == ElectionEvent.Kind.ELECTED) {
+                            leaderByToken.put(event.term(), self);
                         }
                     });
             nodes.add(settings.apply(builder).build().start());
         }
-        AwaitElection.awaitVoters(nodes);
-    }
-
-    private Election awaitLeader() {
-        List<Election> leaders = new ArrayList<>();
-        await(() -> leaders.addAll(nodes.stream().filter(Election::isLeader).toList()));
-        return leaders.get(0);
     }
 
     private static void pauseUntil(Election node, Await.Condition end) {
@@ -74,46 +73,50 @@ class PausedLeaderIT {
                 .join();
     }
 
-    private void stopSlowly() {
-        if (isSlowToStop) {
-            working.incrementAndGet();
-            mayEnd.acquireUninterruptibly();
-        }
-    }
-
+    /** The work is slow to stop from the start, so a pause of the machine can only stand in for that of the test. */
     @ParameterizedTest
     @CsvSource({"task, BULLY", "task, RING", "onRevoked, BULLY", "job, RING"})
     void successorFollowsTheEndOfTheWorkAndNotTheTimeout(String work, Algorithm algorithm) throws Exception {
         start(2, builder -> {
             builder.algorithm(algorithm).timeout(Duration.ofMinutes(1)).lease(Duration.ofSeconds(2));
             return switch (work) {
-                case "task" -> builder.whileLeader(lead -> lead.onStop(this::stopSlowly));
-                case "onRevoked" -> builder.onRevoked((lead, reason) -> stopSlowly());
+                case "task" ->
+                    builder.whileLeader(lead -> {
+                        lead.onStop(mayEnd::acquireUninterruptibly);
+                        workToken.complete(lead.token());
+                    });
+                case "onRevoked" ->
+                    builder.onElected(lead -> workToken.complete(lead.token()))
+                            .onRevoked((lead, reason) -> mayEnd.acquireUninterruptibly());
                 default -> builder;
             };
         });
-        Election leader = awaitLeader();
-        Election follower = nodes.get(1 - nodes.indexOf(leader));
-        await(() -> follower.leadership().leader().isPresent());
-        isSlowToStop = true;
         if (work.equals("job")) {
             ScheduledJob job = ScheduledJob.of(
-                    "report",
-                    Schedule.every(Duration.ofMillis(1)),
-                    new JobShutdownIT.Store(),
-                    (slot, token) -> stopSlowly());
-            new Thread(() -> await(() -> job.runDue(leader) > 0 || working.get() > 0)).start();
-            await(() -> working.get() > 0);
+                    "report", Schedule.every(Duration.ofMillis(1)), new JobShutdownIT.Store(), (slot, token) -> {
+                        workToken.complete(token);
+                        mayEnd.acquireUninterruptibly();
+                    });
+            new Thread(() -> await(() -> {
+                        nodes.forEach(job::runDue);
+                        return workToken.isDone();
+                    }))
+                    .start();
         }
+        await(() -> workToken.isDone() && leaderByToken.containsKey(workToken.get()));
+        long token = workToken.get();
+        int leaderId = leaderByToken.get(token);
+        Election leader = nodes.get(leaderId - 1);
         suspicions.clear();
 
         pauseUntil(leader, () -> !leader.isLeader());
-        await(() -> working.get() > 0);
+        await(mayEnd::hasQueuedThreads);
         Thread.sleep(300);
         assertThat(suspicions).isEmpty();
 
         mayEnd.release(1000);
-        await(follower::isLeader);
+        await(() -> leaderByToken.entrySet().stream()
+                .anyMatch(each -> each.getKey() > token && each.getValue() != leaderId));
         assertThat(suspicions).startsWith("released");
     }
 
@@ -130,20 +133,25 @@ class PausedLeaderIT {
                             }
                         }
                     }));
+            AwaitElection.awaitVoters(nodes);
             Election preferred = nodes.get(2);
-            for (int round = 0; round < 3; round++) {
-                await(preferred::isLeader);
-                Thread.sleep(500); // longer than a leadership that counts as short anyway
-                pausedThreads.clear();
-                long end = System.nanoTime() + 800_000_000;
-                pauseUntil(
-                        preferred,
-                        () -> System.nanoTime() - end > 0
-                                && (nodes.get(0).isLeader() || nodes.get(1).isLeader()));
-                await(() -> pausedThreads.stream().anyMatch(name -> name.contains("n3")));
-            }
-            AwaitElection.awaitExplanation(preferred, "this process was paused or overloaded");
-            await(() -> log.has("It is held back until"));
+            // Three rounds suffice, unless a pause of the machine outlasts the wait or the memory of the pauses.
+            await(
+                    () -> {
+                        await(preferred::isLeader);
+                        Thread.sleep(500); // longer than a leadership that counts as short anyway
+                        pausedThreads.clear();
+                        long end = System.nanoTime() + 800_000_000;
+                        pauseUntil(
+                                preferred,
+                                () -> System.nanoTime() - end > 0
+                                        && (nodes.get(0).isLeader()
+                                                || nodes.get(1).isLeader()));
+                        await(() -> pausedThreads.stream().anyMatch(name -> name.contains("n3")));
+                        return preferred.explain().toString().contains("this process was paused or overloaded")
+                                && log.has("It is held back until");
+                    },
+                    preferred::explain);
         }
     }
 }

@@ -36,6 +36,9 @@ class StoreThreadTest {
     private final BlockingQueue<byte[]> answers = new LinkedBlockingQueue<>();
     private final Semaphore hanging = new Semaphore(0);
     private final Semaphore mayAnswer = new Semaphore(0);
+    /** Taken on the store's thread, because an idle store soon forgets that it was slow. */
+    private final CompletableFuture<String> problemAtProbe = new CompletableFuture<>();
+
     private EventLoop loop;
     private StoreThread thread;
     private long requests;
@@ -67,13 +70,14 @@ class StoreThreadTest {
                             () -> thread.send("renewed", CODEC.encode(new ElectionMessage(0, 0, write)), answers::add),
                             loop::execute)
                     .join();
+            send(List.of("probe"));
             expectAnswer(1, RegisterRow.FIRST);
             assertThat(answers.poll(150, TimeUnit.MILLISECONDS)).isNull();
             mayAnswer.release();
             for (long request : new long[] {2, 4, 3}) {
                 expectAnswer(request, RegisterRow.FIRST);
             }
-            assertThat(thread.describeProblem()).contains("more than a quarter of the lease");
+            assertThat(problemAtProbe.get(5, TimeUnit.MINUTES)).contains("more than a quarter of the lease");
         } finally {
             thread.abandon();
             mayAnswer.release(2);
@@ -95,6 +99,10 @@ class StoreThreadTest {
     }
 
     private LeaseRecord read(String election) throws IOException, InterruptedException {
+        if (election.equals("probe")) {
+            problemAtProbe.complete(thread.describeProblem());
+            return LeaseRecord.FIRST;
+        }
         if (election.equals("hangs") || election.startsWith("slow")) {
             hanging.release();
             mayAnswer.acquire();

@@ -170,6 +170,8 @@ class ComponentsIT {
     void successorFollowsTheStopAfterALostLeaseAndNotTheTimeout(@TempDir Path data) throws Exception {
         String peers = LoopbackPorts.peers(2);
         for (String id : List.of("1", "2")) {
+            // A pause of the machine may end the lease before the test does.
+            hang("stop " + id);
             instances.start(
                     id,
                     List.of(Instances.ReadyAtOnce.class, Consumer.class, PausableLoop.class),
@@ -181,9 +183,8 @@ class ComponentsIT {
                     "regente.timeout=1m",
                     "regente.lease=2s");
         }
-        String leader = events.poll(5, TimeUnit.MINUTES).substring("start ".length());
+        String leader = awaitStartedInstance();
         CountDownLatch stopping = new CountDownLatch(1);
-        hang("stop " + leader);
         ACTIONS.put("renewal " + leader, () -> stopping.await(10, TimeUnit.MINUTES));
         expect("stop " + leader);
         stopping.countDown();
@@ -191,6 +192,13 @@ class ComponentsIT {
 
         release.countDown();
         expect("released", leader.equals("1") ? "start 2" : "start 1");
+    }
+
+    /** Skips the leaderships that were lost before their component had started. */
+    private static String awaitStartedInstance() throws InterruptedException {
+        String event = events.poll(5, TimeUnit.MINUTES);
+        assertThat(event).isNotNull();
+        return event.startsWith("start ") ? event.substring("start ".length()) : awaitStartedInstance();
     }
 
     /** Lets a test block the leader's event loop, and reports why a leader is suspected. */
