@@ -110,8 +110,8 @@
     <palantir.version>2.80.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
     <postgres-driver.version>42.7.15</postgres-driver.version>
-    <postgres.version>18.1.0</postgres.version>
-    <selenium.version>4.38.0</selenium.version>
+    <postgres.version>18.6.0</postgres.version>
+    <selenium.version>4.53.0</selenium.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <slf4j.version>2.0.20</slf4j.version>
     <sqlite.version>3.55.0.0</sqlite.version>
