@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -190,23 +191,7 @@ class OwnSettingsIT {
         Thread test = Thread.currentThread();
         Semaphore checkMayGoOn = new Semaphore(0);
         Semaphore resumed = new Semaphore(0);
-        election.control().waitFor(new PausableWork() {
-            @Override
-            public void pause() {}
-
-            @Override
-            public Optional<String> awaitEnd(Thread requester, BooleanSupplier leads) {
-                if (!requester.equals(test)) {
-                    checkMayGoOn.acquireUninterruptibly();
-                }
-                return Optional.empty();
-            }
-
-            @Override
-            public void resume() {
-                resumed.release();
-            }
-        });
+        holdRequests(election, requester -> !requester.equals(test), checkMayGoOn, resumed);
 
         isFit.set(false);
         await(checkMayGoOn::hasQueuedThreads);
@@ -217,5 +202,47 @@ class OwnSettingsIT {
         // The first answer may precede a timer that is due.
         election.explain();
         assertThat(election.explain().detail("because").orElseThrow()).contains("stepped-down");
+    }
+
+    @Test
+    void laterStepDownCancelsThePauseOfOneThatStillWaitsForTheWork() throws Exception {
+        Election election = start(node(1, peers(1))
+                .timeout(Duration.ofMinutes(1))
+                .lease(Duration.ofMinutes(1))
+                .preemption(Preemption.sticky()));
+        await(election::isLeader);
+        Semaphore firstMayGoOn = new Semaphore(0);
+        Semaphore resumed = new Semaphore(0);
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        holdRequests(election, requester -> isFirst.getAndSet(false), firstMayGoOn, resumed);
+
+        election.stepDown(Duration.ofHours(1));
+        await(firstMayGoOn::hasQueuedThreads);
+        election.stepDown(Duration.ZERO);
+        resumed.acquire();
+        firstMayGoOn.release();
+        resumed.acquire();
+        await(election::isLeader);
+    }
+
+    private static void holdRequests(
+            Election election, Predicate<Thread> isHeld, Semaphore mayGoOn, Semaphore resumed) {
+        election.control().waitFor(new PausableWork() {
+            @Override
+            public void pause() {}
+
+            @Override
+            public Optional<String> awaitEnd(Thread requester, BooleanSupplier leads) {
+                if (isHeld.test(requester)) {
+                    mayGoOn.acquireUninterruptibly();
+                }
+                return Optional.empty();
+            }
+
+            @Override
+            public void resume() {
+                resumed.release();
+            }
+        });
     }
 }
