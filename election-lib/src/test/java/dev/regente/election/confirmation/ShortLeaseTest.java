@@ -99,6 +99,23 @@ class ShortLeaseTest {
     }
 
     @Test
+    void unansweredAttemptsOfTheOnlyCandidateDelayNoLaterOne() {
+        onlyCandidateReturnsAtOnce();
+        node.on(new Event.LinkUp<>(N1));
+        assertThat(receivers(node.fire(RoleChanges.RETRY), PreCheck.class)).containsExactly(1, 2);
+        node.fire("PRECHECK");
+        long firstBackOff = node.effects.timers().get(RoleChanges.RETRY);
+        node.fire(RoleChanges.RETRY);
+        assertThat(receivers(node.fire(Follower.LEADER_SILENT), PreCheck.class)).containsExactly(1, 2);
+
+        // From now on, a link that flaps must not interrupt an attempt.
+        node.on(new Event.LinkUp<>(N1));
+        assertThat(node.fire(RoleChanges.RETRY)).isEmpty();
+        node.fire("PRECHECK");
+        assertThat(node.effects.timers()).containsEntry(RoleChanges.RETRY, firstBackOff);
+    }
+
+    @Test
     void pauseEndsWhenAnotherNodeLeads() {
         start(3_000);
         long term = node.lead();
