@@ -153,15 +153,16 @@ class DeviceDayTest {
         assertThat(interrupted.sales).isEqualTo(complete.sales);
     }
 
+    /** The voided sale was part of the interrupted import's batch, or comes on top of it. */
     @ParameterizedTest
-    @CsvSource({"true, false", "false, true"})
-    void interruptedImportAsksAlsoBesideARecordedLastLineOrAVoidedSale(boolean overlaps, boolean isVoided)
+    @CsvSource({"true, false, 0", "false, true, 0", "false, true, 1"})
+    void interruptedImportAsksAlsoBesideARecordedLastLineOrAVoidedSale(boolean overlaps, boolean isVoided, int more)
             throws IOException {
         LocalDateTime afternoon = LocalDateTime.parse("2025-07-10T15:00");
         Line nextDay = new Line("ch_3QxNextDay", afternoon.plusDays(1), 30);
         servers.importFile(Form.TEXT, List.of(nextDay, new Line("ch_3QxAlike", nextDay.time(), 25)), SHOP, SHOP);
         List<Line> day = new ArrayList<>();
-        for (int i = 0; i < SaleBatch.SIZE; i++) {
+        for (int i = 0; i < SaleBatch.SIZE + more; i++) {
             day.add(new Line("ch_3QxSale" + i, afternoon, 40));
         }
         day.add(new Line("ch_3QxEvening", afternoon.plusHours(10), 25));
@@ -178,7 +179,7 @@ class DeviceDayTest {
         servers.otherDays = OtherDays.UNANSWERED;
 
         servers.importFile(Form.TEXT, day, SHOP, SHOP);
-        assertThat(servers.question).extracting(OtherDays.Question::line).isEqualTo(SaleBatch.SIZE + 2);
+        assertThat(servers.question).extracting(OtherDays.Question::line).isEqualTo(SaleBatch.SIZE + more + 2);
     }
 
     @Test
