@@ -153,11 +153,24 @@ class DeviceDayTest {
         assertThat(interrupted.sales).isEqualTo(complete.sales);
     }
 
-    /** The voided sale was part of the interrupted import's batch, or comes on top of it. */
+    /** The interrupted import has skipped {@code more} of the voided sales. The others were part of its batch. */
     @ParameterizedTest
-    @CsvSource({"true, false, 0", "false, true, 0", "false, true, 1"})
-    void interruptedImportAsksAlsoBesideARecordedLastLineOrAVoidedSale(boolean overlaps, boolean isVoided, int more)
+    @CsvSource({"true, 0, 0", "false, 1, 0", "false, 1, 1", "false, 2, 1", "true, 7, 3"})
+    void interruptedImportAsksAlsoBesideARecordedLastLineOrAVoidedSale(boolean overlaps, int voided, int more)
             throws IOException {
+        repeatImportWithoutItsEvening(overlaps, voided, more);
+        assertThat(servers.question).extracting(OtherDays.Question::line).isEqualTo(SaleBatch.SIZE + more + 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, -1", "2, 3"})
+    void repeatedFileAsksNothingIfItsVoidedSalesCannotMakeWholeBatches(int voided, int more) throws IOException {
+        repeatImportWithoutItsEvening(false, voided, more);
+        assertThat(servers.question).isNull();
+    }
+
+    /** The file has {@code more} sales than a batch before its evening, and the first {@code voided} of them are voided. */
+    private void repeatImportWithoutItsEvening(boolean overlaps, int voided, int more) throws IOException {
         LocalDateTime afternoon = LocalDateTime.parse("2025-07-10T15:00");
         Line nextDay = new Line("ch_3QxNextDay", afternoon.plusDays(1), 30);
         servers.importFile(Form.TEXT, List.of(nextDay, new Line("ch_3QxAlike", nextDay.time(), 25)), SHOP, SHOP);
@@ -172,14 +185,15 @@ class DeviceDayTest {
         servers.otherDays = OtherDays.NEW;
         servers.importFile(Form.TEXT, day, SHOP, SHOP);
         servers.sales.remove("ch_3QxEvening");
-        servers.sales.compute(
-                "ch_3QxSale0",
-                (id, sale) -> new RecordedSales.Recorded(
-                        id, sale.date(), sale.store(), "", sale.amount(), isVoided, Set.of()));
+        for (int i = 0; i < voided; i++) {
+            servers.sales.compute(
+                    "ch_3QxSale" + i,
+                    (id, sale) -> new RecordedSales.Recorded(
+                            id, sale.date(), sale.store(), "", sale.amount(), true, Set.of()));
+        }
         servers.otherDays = OtherDays.UNANSWERED;
 
         servers.importFile(Form.TEXT, day, SHOP, SHOP);
-        assertThat(servers.question).extracting(OtherDays.Question::line).isEqualTo(SaleBatch.SIZE + more + 2);
     }
 
     @Test
