@@ -2,6 +2,7 @@ package dev.regente.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.Algorithm;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.Safety;
@@ -22,11 +23,17 @@ class SlowLinksIT {
     private FaultyNetwork network;
 
     private void start(long oneWayMillis, UnaryOperator<ElectionBuilder> settings) throws Exception {
+        start(oneWayMillis, oneWayMillis, settings);
+    }
+
+    private void start(long oneWayMillis, long highestNodeMillis, UnaryOperator<ElectionBuilder> settings)
+            throws Exception {
         network = FaultyNetwork.of(NODES, 7);
         for (int from = 1; from <= NODES; from++) {
             for (int to = 1; to <= NODES; to++) {
                 if (from != to) {
-                    network.link(from, to).delay(Duration.ofMillis(oneWayMillis));
+                    long millis = from == NODES || to == NODES ? highestNodeMillis : oneWayMillis;
+                    network.link(from, to).delay(Duration.ofMillis(millis));
                 }
             }
         }
@@ -72,6 +79,16 @@ class SlowLinksIT {
                         .toString()
                         .matches(
                                 ".*tooSlow=a round trip to a majority takes ([6-9]..|\\d{4,}) ms.*raise the lease \\(500 ms\\).*"));
+    }
+
+    /** Such a node can hold up a ring, which {@code docs/limits.md} lists as a limit. */
+    @Test
+    void distantNodeOfARingNamesItsRoundTripAndTheTimeout() throws Exception {
+        start(0, 250, builder -> builder.algorithm(Algorithm.RING).safety(Safety.TOKENS));
+        Election distant = nodes.get(NODES - 1);
+        String advice =
+                ".*tooSlow=a round trip to a majority takes ([5-9]..|\\d{4,}) ms.*raise the timeout \\(500 ms\\).*";
+        awaitAny(node -> node.equals(distant) && node.explain().toString().matches(advice));
     }
 
     @Test
