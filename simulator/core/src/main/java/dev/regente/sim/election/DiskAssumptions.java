@@ -166,7 +166,7 @@ final class DiskAssumptions implements Checker {
         return record.filter(it -> it.disk().admitted() || it.disk().returned()).isPresent();
     }
 
-    private static Optional<TermRecord> readRecord(NodeId node, World world) {
+    static Optional<TermRecord> readRecord(NodeId node, World world) {
         List<Value> records = world.disk(node).durable(ElectionProgram.PART, TermRecord.STORE);
         return records.isEmpty()
                 ? Optional.empty()

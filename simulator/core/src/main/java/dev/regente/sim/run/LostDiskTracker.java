@@ -44,11 +44,12 @@ final class LostDiskTracker {
     /**
      * Stops tracking the nodes that have recovered from their disk loss and can vote again. Call this method before
      * each fault, because the fault may stop such a node, and only a running node can be asked whether it may vote. The
-     * kernel's word is safe here: a node that regains its vote too early only takes an excuse away.
+     * kernel's word is safe here: a node that regains its vote too early only takes an excuse away. A restored disk counts
+     * until its admission is durable, because a restart would otherwise find the copy again.
      */
     void forgetRecoveredNodes(World world) {
         for (NodeId node : List.copyOf(losses.keySet())) {
-            if (world.isUp(node) && system.hasRegainedVote(node, world)) {
+            if (world.isUp(node) && system.hasRegainedVote(node, world) && !system.isStoredAsRestored(node, world)) {
                 losses.remove(node);
             }
         }

@@ -10,11 +10,13 @@ import dev.regente.election.protocol.Rule;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rule R13 for a disk that was restored from an older copy. */
@@ -227,12 +230,9 @@ class ReturnedDiskTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void returnsUnderRandomFaultsRepeatNoTerm(boolean ofTheFirstMoments) {
-        FaultSchedules.Limits limits = new FaultSchedules.Limits(12, 10 * S, false, true).withReturns();
         int returns = 0;
         for (int seed : Seeds.of(150, 2_000)) {
-            NominationAlgorithm algorithm = seed % 2 == 0 ? NominationAlgorithm.BULLY : NominationAlgorithm.RING;
-            Scenario drawn = ElectionScenarios.draw(
-                    algorithm, seed % 3 == 0 ? "leased" : "tokens", 3, seed, Choices.seeded(seed), limits);
+            Scenario drawn = drawWithReturns(seed);
             Scenario scenario = ofTheFirstMoments ? withCopiesMadeAt(drawn, seed % 20 * MS) : drawn;
             returns += scenario.faults().stream().anyMatch(fault -> fault.text().contains("restore:")) ? 1 : 0;
             assertThat(new ScenarioRun(new ElectionSystem(Set.<Rule>of()), scenario)
@@ -242,6 +242,61 @@ class ReturnedDiskTest {
                     .isEmpty();
         }
         assertThat(returns).isGreaterThan(20);
+    }
+
+    /** Node 1 is restored a second time while node 2 is a copy, and node 3 has failed to store its admission. */
+    @Test
+    void termThatRepeatsAfterASecondRestoreIsAStatedException() {
+        int seed = 503_927_222;
+        ScenarioRun.Outcome outcome = new ScenarioRun(withCopiesMadeAt(drawWithReturns(seed), seed % 20 * MS)).run();
+        assertThat(outcome.violations()).isEmpty();
+        assertThat(outcome.findings()).extracting(Violation::property).contains("one-leader-per-term");
+    }
+
+    /** Node 3 is admitted soon after 3 s. From 5 s on both other disks are copies, one of them for the second time. */
+    @ParameterizedTest
+    @CsvSource({"1ms, true", "20s, false"})
+    void restoredDiskCountsAsACopyUntilItsAdmissionIsDurable(String writeTime, boolean isJudged) {
+        Scenario scenario = ScenarioYaml.read("copies", """
+                until: 6s
+                cluster: { nodes: 3 }
+                faults:
+                  - { at: 1s, restore: 1, to: 500ms ago }
+                  - { at: 2s, crash: 1, for: 1s }
+                  - { at: 2s, restore: 3, to: 500ms ago }
+                  - { at: 2500ms, slow-disk: 3, by: %s }
+                  - { at: 5s, partition: [[1], [2], [3]] }
+                  - { at: 5s, restore: 1, to: 500ms ago }
+                  - { at: 5s, restore: 2, to: 500ms ago }
+                """.formatted(writeTime));
+        assertThat(new ScenarioRun(scenario).run().judgedGuarantees().contains("S1"))
+                .isEqualTo(isJudged);
+    }
+
+    /**
+     * A known failure, which {@code docs/library/recovery.md} lists. Nodes 1 and 2 skip to the same terms twice, and node 3
+     * has missed the last of them.
+     */
+    @Test
+    void majorityThatIsRestoredTwiceFromOneBackupCanRepeatATerm() {
+        Scenario scenario = ScenarioYaml.read("twice", """
+                until: 12s
+                cluster: { nodes: 3, safety: tokens }
+                network: { latency: 1ms }
+                faults:
+                  - { at: 2s, restore: [1, 2], to: 1s ago }
+                  - { at: 2020ms, crash: 3, for: 4s }
+                  - { at: 5s, crash: [1, 2], for: 2s }
+                  - { at: 6s, restore: [1, 2], to: 5s ago }
+                """);
+        assertThat(new ScenarioRun(scenario).run().firstFailure()).startsWith("one-leader-per-term");
+    }
+
+    private static Scenario drawWithReturns(int seed) {
+        FaultSchedules.Limits limits = new FaultSchedules.Limits(12, 10 * S, false, true).withReturns();
+        NominationAlgorithm algorithm = seed % 2 == 0 ? NominationAlgorithm.BULLY : NominationAlgorithm.RING;
+        return ElectionScenarios.draw(
+                algorithm, seed % 3 == 0 ? "leased" : "tokens", 3, seed, Choices.seeded(seed), limits);
     }
 
     private static Scenario withCopiesMadeAt(Scenario scenario, long nanos) {
