@@ -116,6 +116,14 @@ class ShortLeaseTest {
     }
 
     @Test
+    void deadlineOfAnUnansweredAttemptCannotPostponeTheRetryAfterAReconnection() {
+        onlyCandidateReturnsAtOnce();
+        assertThat(node.effects.timers()).containsKey("PRECHECK");
+        node.on(new Event.LinkUp<>(N1));
+        assertThat(node.effects.timers()).containsKey(RoleChanges.RETRY).doesNotContainKey("PRECHECK");
+    }
+
+    @Test
     void pauseEndsWhenAnotherNodeLeads() {
         start(3_000);
         long term = node.lead();
