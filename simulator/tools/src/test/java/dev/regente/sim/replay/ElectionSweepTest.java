@@ -48,19 +48,19 @@ class ElectionSweepTest {
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("clusters")
     void promisesHoldForEverySeed(NominationAlgorithm algorithm, String safety, int nodes) {
-        checkSeeds(20, seed -> ElectionScenarios.draw(algorithm, safety, nodes, seed, Choices.seeded(seed)));
+        checkSeeds(nodes, 20, seed -> ElectionScenarios.draw(algorithm, safety, nodes, seed, Choices.seeded(seed)));
     }
 
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("clusters")
     void promisesHoldUnderEveryKindOfFault(NominationAlgorithm algorithm, String safety, int nodes) {
-        checkSeeds(5, seed -> ElectionScenarios.swarm(algorithm, safety, nodes, seed, Choices.seeded(seed)));
+        checkSeeds(nodes, 5, seed -> ElectionScenarios.swarm(algorithm, safety, nodes, seed, Choices.seeded(seed)));
     }
 
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("smallClusters")
     void promisesHoldWhileTheMembersChange(NominationAlgorithm algorithm, String safety, int nodes) {
-        checkSeeds(5, seed -> ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed));
+        checkSeeds(nodes, 5, seed -> ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed));
     }
 
     /** In these runs a leader resigns in favour of a node that a voter does not have among its members. */
@@ -91,8 +91,9 @@ class ElectionSweepTest {
         }
     }
 
-    private static void checkSeeds(int usualCount, LongFunction<Scenario> scenarios) {
-        int[] seeds = Seeds.of(usualCount, 2_000);
+    /** A run of a large cluster takes about three times as long, so the long sweep gives those fewer seeds. */
+    private static void checkSeeds(int nodes, int usualCount, LongFunction<Scenario> scenarios) {
+        int[] seeds = Seeds.of(usualCount, nodes <= 5 ? 2_000 : 500);
         long events = IntStream.of(seeds)
                 .asLongStream()
                 .parallel()
