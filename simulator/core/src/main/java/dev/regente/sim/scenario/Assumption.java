@@ -24,7 +24,8 @@ public enum Assumption {
      * At no time does a majority of the voters have empty disks. In addition, if all voters have lost data at the same
      * time, then none of their disks is empty and each disk is a backup that was restored for the first time.
      *
-     * <p>A voter that was never admitted counts as having an empty disk.
+     * <p>A voter that was never admitted counts as having an empty disk. A majority that is restored twice from one backup
+     * can repeat a term although this assumption holds, and the checks then report a violation.
      */
     MAJORITY_OF_DISKS,
     /** No message is lost, whether in the network, on a cut link or through corruption. */
