@@ -143,7 +143,7 @@ final class FoundingInvariants {
         return isRestoredWithoutLineage(node.disk) && (isUnknownToForcedNode(node) || hasNeverMetForcedNode(node));
     }
 
-    private boolean hasNeverMetForcedNode(EditedNode node) {
+    boolean hasNeverMetForcedNode(EditedNode node) {
         return forcedNode != null
                 && !node.plan().voters().contains(forcedNode)
                 && node.election.termRecord().listPeerDisks(forcedNode::equals).isEmpty();

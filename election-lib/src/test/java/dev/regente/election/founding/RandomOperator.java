@@ -302,6 +302,7 @@ final class RandomOperator {
         Hold hold = node.plan().hold();
         if (hold == Hold.DROPPED
                 || holdsForcedNodeWithLaterVoters(node)
+                || isHeldByUnknownForcedNode(node)
                 || (hold == Hold.LEFT_BEHIND
                         && (cluster.kind == Kind.FIXED_ATTACHMENT || cluster.reached.contains("force")))) {
             cluster.reached.add("advice: rejoin empty");
@@ -354,6 +355,17 @@ final class RandomOperator {
                                 && held.concerned().contains(node.id)
                                 && held.lineage().isForced()
                                 && !held.lineage().descendsFrom(lineage));
+    }
+
+    /** A forced node that this one has never met as a voter only holds it. The log then advises to rejoin empty. */
+    private boolean isHeldByUnknownForcedNode(EditedNode node) {
+        Plan plan = node.plan();
+        return plan.hold() == Hold.OTHER_CLUSTER
+                && !plan.lineage().isForced()
+                && cluster.invariants.hasNeverMetForcedNode(node)
+                && cluster.nodes().stream()
+                        .anyMatch(other -> plan.concerned().contains(other.id)
+                                && other.plan().lineage().isForced());
     }
 
     private static boolean hasObstacle(EditedNode node, NonVoting.Cause cause) {
