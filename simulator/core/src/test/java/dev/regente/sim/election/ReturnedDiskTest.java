@@ -292,6 +292,27 @@ class ReturnedDiskTest {
         assertThat(new ScenarioRun(scenario).run().firstFailure()).startsWith("one-leader-per-term");
     }
 
+    /**
+     * A known failure, which {@code docs/limits.md} lists. The copy learns from the removed node that it is the only voter,
+     * and does not rely on that, because the sender may have missed that the cluster has grown since.
+     */
+    @Test
+    void onlyVoterOnACopyFromBeforeTheFirstElectionWaitsForARestart() {
+        String yaml = """
+                until: 30s
+                cluster: { nodes: 2 }
+                faults:
+                  - { at: 0s, partition: [[1], [2]], for: 3s }
+                  - { at: 4s, members: [1] }
+                  - { at: 8s, restore: 1, to: 6s ago }
+                """;
+        String restarted = yaml + "  - { at: 15s, crash: 1, for: 1s }";
+        assertThat(new ScenarioRun(ScenarioYaml.read("alone", yaml)).run().firstFailure())
+                .startsWith("leader-within-bound");
+        assertThat(new ScenarioRun(ScenarioYaml.read("alone", restarted)).run().firstFailure())
+                .isEqualTo("none");
+    }
+
     private static Scenario drawWithReturns(int seed) {
         FaultSchedules.Limits limits = new FaultSchedules.Limits(12, 10 * S, false, true).withReturns();
         NominationAlgorithm algorithm = seed % 2 == 0 ? NominationAlgorithm.BULLY : NominationAlgorithm.RING;
