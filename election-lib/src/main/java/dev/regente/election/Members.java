@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /**
  * Lists and changes the members of a running cluster, from any machine that has the cluster's shared key or a
  * certificate. The leader carries out a change in steps, so a caller may stop waiting and repeat the call later. Each
- * call may take seconds.
+ * call may take seconds. Thread-safe.
  *
  * <pre>{@code
  * Members members = election.members();

@@ -12,6 +12,7 @@ import dev.regente.election.members.MemberAnswer.Wait;
 import dev.regente.election.tcp.MeshException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The admin client for membership: finds the leader of a cluster, and asks it to show or change the cluster's member
- * list. Each call blocks, and may take seconds. Not thread-safe.
+ * list. Each call blocks, and may take seconds. Thread-safe: calls share only the addresses and the leader that they have
+ * learned of, and a call that acts on outdated ones asks again.
  *
  * <p>Rule numbers such as R15 refer to {@code docs/internals/protocol/confirmation.md}.
  */
@@ -52,7 +54,7 @@ public final class MemberClient {
     private final Map<NodeId, String> given;
     private final Map<NodeId, String> addresses;
     /** The last node that answered as the leader, or null. This node is asked first. */
-    private @Nullable NodeId lastLeader;
+    private volatile @Nullable NodeId lastLeader;
 
     /**
      * Creates a client.
@@ -61,7 +63,7 @@ public final class MemberClient {
      */
     public MemberClient(Map<NodeId, String> addresses, Transport transport) {
         this.given = Map.copyOf(addresses);
-        this.addresses = new LinkedHashMap<>(addresses);
+        this.addresses = Collections.synchronizedMap(new LinkedHashMap<>(addresses));
         this.transport = transport;
     }
 
@@ -73,7 +75,8 @@ public final class MemberClient {
     public MemberAnswer listMembers() throws InterruptedException {
         StringBuilder problems = new StringBuilder();
         Set<String> asked = new HashSet<>();
-        Deque<NodeId> nodes = new ArrayDeque<>(addresses.keySet());
+        Deque<NodeId> nodes = new ArrayDeque<>();
+        addresses.forEach((node, address) -> nodes.add(node));
         Optional.ofNullable(lastLeader).ifPresent(nodes::addFirst);
         Set<MemberAnswer> refusals = new HashSet<>();
         Listing best = null;
@@ -177,14 +180,15 @@ public final class MemberClient {
             if (found instanceof Refused) {
                 return found;
             }
-            if (request instanceof MemberRequest.Add add && !add.force() && isNewNodeUnableToVote(add)) {
+            NodeId leader = lastLeader;
+            if (request instanceof MemberRequest.Add add && !add.force() && isNewNodeUnableToVote(add, leader)) {
                 return new Refused(
                         add.id() + " runs as a cluster of its own, or its disk is stale, so it would never vote:"
                                 + " stop it. " + CHECK_DATA
                                 + ". Then move the directory away, and start the node with --peers listing"
                                 + " the members, and itself as /observer. If it is a voter already, run 'regente node replace' there");
             }
-            MemberAnswer answer = lastLeader == null ? explainMissingLeader(found) : sendToLeader(lastLeader, request);
+            MemberAnswer answer = leader == null ? explainMissingLeader(found) : sendToLeader(leader, request);
             if (answer instanceof Refused refused && refused.reason().startsWith(Refused.NO_SUCCESSOR)) {
                 return new Refused(refused.reason() + describeMissingLinks());
             }
@@ -208,8 +212,8 @@ public final class MemberClient {
      *
      * <p>Returns false if the node does not answer, because it may start later or be behind a firewall.
      */
-    private boolean isNewNodeUnableToVote(MemberRequest.Add add) throws InterruptedException {
-        if (lastLeader == null || lastLeader.equals(add.id())) {
+    private boolean isNewNodeUnableToVote(MemberRequest.Add add, @Nullable NodeId leader) throws InterruptedException {
+        if (leader == null || leader.equals(add.id())) {
             return false;
         }
         try {

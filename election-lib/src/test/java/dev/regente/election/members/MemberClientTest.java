@@ -6,9 +6,16 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.tcp.MeshException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,6 +118,31 @@ class MemberClientTest {
         answers.put("c:3 remove 3", "refused " + reason);
         assertThat(client.change(new MemberRequest.Remove(NodeId.of(3), false), step -> {}))
                 .isEqualTo(new MemberAnswer.Refused(reason + ". n1 reports no link to [n2]"));
+    }
+
+    /** Each listing names a further member, and some requests get no answer, so each call changes what the client knows. */
+    @Test
+    void threadsShareOneClient() throws Exception {
+        AtomicInteger requests = new AtomicInteger(10);
+        MemberClient shared = new MemberClient(Map.of(NodeId.of(3), "c:3"), (node, address, question) -> {
+            int number = requests.incrementAndGet();
+            if (question.equals("members")) {
+                return OF_LEADER + "\n" + number + " observer d:" + number + " connected";
+            } else if (number % 500 == 0) {
+                throw new MeshException("connection reset");
+            }
+            return "done";
+        });
+        Callable<MemberAnswer> change = () -> shared.change(REMOVE, step -> {});
+        ExecutorService threads = Executors.newFixedThreadPool(4);
+        try {
+            for (Future<MemberAnswer> answer :
+                    threads.invokeAll(Collections.nCopies(2_000, change), 5, TimeUnit.MINUTES)) {
+                assertThat(answer.get()).isEqualTo(new MemberAnswer.Done());
+            }
+        } finally {
+            threads.shutdownNow();
+        }
     }
 
     @Test
