@@ -111,6 +111,7 @@ class NodeCommandIT {
         try (ProcessCluster nodes = new ProcessCluster(directory, 3, this::command).listener(this::recordLeader)) {
             nodes.startAll();
             Votes.awaitThree(directory, "n");
+            Await.await("node 1 knows the disk that will be lost", () -> Votes.knowsDiskOf(directory.resolve("n1"), 2));
             nodes.kill(1);
             nodes.kill(2);
             Files.move(directory.resolve("n2"), directory.resolve("lost"));
