@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The admin client for membership: finds the leader of a cluster, and asks it to show or change the cluster's member
  * list. Each call blocks, and may take seconds. Thread-safe: calls share only the addresses and the leader that they have
- * learned of, and a call that acts on outdated ones asks again.
+ * learned of, and a change that acts on outdated ones asks again.
  *
  * <p>Rule numbers such as R15 refer to {@code docs/internals/protocol/confirmation.md}.
  */
@@ -82,16 +82,18 @@ public final class MemberClient {
         Listing best = null;
         while (!nodes.isEmpty()) {
             NodeId node = nodes.remove();
-            if (asked.contains(describeNode(node)) && given.containsKey(node)) {
+            String address = addresses.get(node);
+            if (asked.contains(describeNode(node, address)) && given.containsKey(node)) {
                 // This node was already asked at its current address. Try the address that the caller gave too, because
                 // the address in the cluster's stored member list may be outdated.
-                addresses.put(node, given.get(node));
+                address = given.get(node);
+                addresses.put(node, address);
             }
-            String place = describeNode(node);
+            String place = describeNode(node, address);
             if (!asked.add(place)) {
                 continue;
             }
-            MemberAnswer answer = sendRequest(node, new MemberRequest.Show());
+            MemberAnswer answer = sendRequest(node, address, new MemberRequest.Show());
             if (answer instanceof Listing listing) {
                 Optional<NodeId> leader = listing.findLeader();
                 if (leader.equals(Optional.of(node))) {
@@ -146,8 +148,8 @@ public final class MemberClient {
                 .orElse(voter);
     }
 
-    private String describeNode(NodeId node) {
-        return node + " at " + addresses.get(node);
+    private static String describeNode(NodeId node, String address) {
+        return node + " at " + address;
     }
 
     /**
@@ -267,14 +269,17 @@ public final class MemberClient {
         return answer;
     }
 
+    private MemberAnswer sendRequest(NodeId node, MemberRequest request) throws InterruptedException {
+        return sendRequest(node, addresses.get(node), request);
+    }
+
     /**
      * Sends a request to one node. If it does not answer, returns {@link Wait}, because the node may have failed and
      * another may lead next.
      */
-    private MemberAnswer sendRequest(NodeId node, MemberRequest request) throws InterruptedException {
+    private MemberAnswer sendRequest(NodeId node, String address, MemberRequest request) throws InterruptedException {
         try {
-            return MemberCodec.decodeAnswer(
-                    transport.sendRequest(node, addresses.get(node), MemberCodec.encode(request)));
+            return MemberCodec.decodeAnswer(transport.sendRequest(node, address, MemberCodec.encode(request)));
         } catch (MeshException e) {
             lastLeader = null;
             return new Wait(request instanceof MemberRequest.Show ? e.getMessage() : node + " does not answer");
