@@ -8,7 +8,10 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Safety;
 import dev.regente.election.VotingState;
+import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.storage.RecordStore;
 import dev.regente.kit.FreePorts;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
@@ -76,6 +79,10 @@ class ReadinessIT {
                 cluster.awaitReady(id);
             }
             cluster.record("before");
+            Path votes = cluster.data(1).resolve("election-term.record");
+            await("node 1 knows the disk that will be lost", () -> RecordStore.readWithoutLocking(votes).stream()
+                    .map(TermRecord::fromValue)
+                    .anyMatch(stored -> stored.disk().peers().listNodes().contains(NodeId.of(2))));
             cluster.stop(1);
             cluster.stop(2);
             Files.move(cluster.data(2), directory.resolve("lost"));
