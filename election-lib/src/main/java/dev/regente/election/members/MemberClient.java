@@ -76,6 +76,7 @@ public final class MemberClient {
         StringBuilder problems = new StringBuilder();
         Set<String> asked = new HashSet<>();
         Deque<NodeId> nodes = new ArrayDeque<>();
+        // Unlike an iterator, forEach holds the lock of the map.
         addresses.forEach((node, address) -> nodes.add(node));
         Optional.ofNullable(lastLeader).ifPresent(nodes::addFirst);
         Set<MemberAnswer> refusals = new HashSet<>();
