@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rule R13 over real sockets and disks: a voter that lost its disk has no vote until it is replaced. */
 class ReplaceIT {
@@ -280,19 +282,21 @@ class ReplaceIT {
         return answer.statusCode() + " " + answer.body();
     }
 
-    /** As when containers without persistent disks are moved, a majority of them at once. */
-    @Test
-    void volatileClusterRecoversAfterRestartOfMajority() throws Exception {
+    /** As when containers without persistent disks are moved, a majority of them at once. Node 3 dials the others, so it connects last. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void volatileClusterRecoversAfterRestartOfMajority(int survivor) throws Exception {
         List<Election> nodes = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
             nodes.add(startVolatile(id));
         }
         awaitVoters(nodes);
 
+        int other = 4 - survivor;
         stop(2);
-        stop(3);
+        stop(other);
         nodes.set(1, startVolatile(2));
-        nodes.set(2, startVolatile(3));
+        nodes.set(other - 1, startVolatile(other));
         awaitLeader(nodes);
         for (Election each : nodes) {
             await(() -> each.whyMute().isEmpty(), each::explain);

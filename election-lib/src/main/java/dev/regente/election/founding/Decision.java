@@ -10,6 +10,8 @@ import java.util.Set;
  *
  * @param termFloor a term that each election must exceed, because earlier voters may have used it
  * @param isMovedCopy whether the data directory is a copy at another address, which dials only what its settings list
+ * @param awaitsMembers whether this node founds nothing yet, because a member that knows its lost disk may be about to
+ *     connect (rule F2)
  * @param foundedWithout the voters that had not answered when this process founded the cluster
  * @param foreign the reachable nodes of another cluster of this name, each with its voters (rule F6)
  */
@@ -18,6 +20,7 @@ public record Decision(
         boolean hasChangedMembers,
         long termFloor,
         boolean isMovedCopy,
+        boolean awaitsMembers,
         Edit edit,
         Set<NodeId> foundedWithout,
         Map<NodeId, Voters> foreign)
@@ -69,7 +72,7 @@ public record Decision(
 
     /** Returns whether a majority of new nodes may give this node its vote. */
     public boolean mayFound() {
-        return plan.hold() == Plan.Hold.NONE && plan.basis() == Plan.Basis.OWN;
+        return plan.hold() == Plan.Hold.NONE && plan.basis() == Plan.Basis.OWN && !awaitsMembers;
     }
 
     /** Returns whether this node asks the leader to add it. A leader of release 0.6 would not refuse a removed node. */
@@ -78,6 +81,7 @@ public record Decision(
     }
 
     Decision with(Plan other) {
-        return new Decision(other, hasChangedMembers, termFloor, isMovedCopy, edit, foundedWithout, foreign);
+        return new Decision(
+                other, hasChangedMembers, termFloor, isMovedCopy, awaitsMembers, edit, foundedWithout, foreign);
     }
 }

@@ -114,6 +114,11 @@ final class PeerReports {
         return !untried.isEmpty() || !awaited.isEmpty();
     }
 
+    /** Returns whether this node has finished looking, and knows of no former member. */
+    boolean areAllNew() {
+        return !isLooking() && findAll(peer -> peer.stage() != Stage.NEW).isEmpty();
+    }
+
     boolean isAwaited(NodeId peer) {
         return awaited.contains(peer);
     }

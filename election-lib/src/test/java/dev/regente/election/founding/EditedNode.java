@@ -66,6 +66,7 @@ final class EditedNode {
     private long highestTerm;
     private long lastWriteEnd;
     private long pauseEnd;
+    private long connectsFrom;
     private boolean isHandlingEvents;
 
     EditedNode(EditedCluster cluster, int machine, List<Integer> peers, boolean joins) {
@@ -280,11 +281,18 @@ final class EditedNode {
         foundingPart.deliver(new Event.Asked<>(outcome));
     }
 
+    /** Makes no new connection for so long, like a dialler that backs off. Reports are still answered. */
+    void delayConnections(long nanos) {
+        cluster.note(machine + " connects in " + nanos / MILLI + " ms");
+        connectsFrom = cluster.now + nanos;
+    }
+
     void dialPeers() {
         connections.peers().forEach((to, address) -> {
             EditedNode peer = links.containsKey(to) ? null : cluster.reach(machine, address);
             if (peer != null
                     && !peer.isPaused()
+                    && cluster.now >= Math.max(connectsFrom, peer.connectsFrom)
                     && !peer.links.containsKey(id)
                     && connections.canConnectTo(peer.connections)) {
                 links.put(peer.id, peer);

@@ -224,7 +224,14 @@ final class FoundingInvariants {
         List<NodeId> fresh = node.plan().voters().order().stream()
                 .filter(id -> !members.containsKey(cluster.disks.get(id.number())))
                 .toList();
+        // Such a node has only heard the last heartbeats of a surviving leader. Without disks, it may still get its
+        // vote.
+        boolean followsSurvivor = cluster.kind != Kind.DISKLESS
+                && node.listElections().stream().noneMatch(each -> each.isAdmitted())
+                && node.listElections().stream()
+                        .anyMatch(each -> each.leader() != null && !fresh.contains(each.leader()));
         return !members.isEmpty()
+                && !followsSurvivor
                 && node.plan().basis() == Plan.Basis.OWN
                 && !node.decision.hasChangedMembers()
                 && node.plan().voters().hasMajorityAmong(fresh)
