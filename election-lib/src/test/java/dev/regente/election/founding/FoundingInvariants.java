@@ -206,6 +206,9 @@ final class FoundingInvariants {
                                         || other.descendsFrom(lineage)
                                         || lineage.descendsFrom(other)));
         if (!isKnown || (lineage.steps().size() == 1 && !members.containsKey(node.disk) && isAmongNewNodes(node))) {
+            if (isKnown && onlyFollowsSurvivor(node)) {
+                return;
+            }
             checkFounding(node);
         }
         members.put(node.disk, lineage);
@@ -216,6 +219,15 @@ final class FoundingInvariants {
         }
     }
 
+    /** Such a node has founded nothing yet, and is judged later. A diskless one may get its vote without a founding. */
+    private boolean onlyFollowsSurvivor(EditedNode node) {
+        return cluster.kind != Kind.DISKLESS
+                && node.listElections().stream().noneMatch(each -> each.isAdmitted())
+                && node.listElections().stream()
+                        .map(each -> each.leader())
+                        .anyMatch(id -> id != null && members.containsKey(cluster.disks.get(id.number())));
+    }
+
     private boolean isRestoredWithoutLineage(Disk disk) {
         return Lineage.UNKNOWN.equals(members.get(disk)) && disk.declared == FoundingSettings.Disk.RESTORED;
     }
@@ -224,14 +236,7 @@ final class FoundingInvariants {
         List<NodeId> fresh = node.plan().voters().order().stream()
                 .filter(id -> !members.containsKey(cluster.disks.get(id.number())))
                 .toList();
-        // Such a node has only heard the last heartbeats of a surviving leader. Without disks, it may still get its
-        // vote.
-        boolean followsSurvivor = cluster.kind != Kind.DISKLESS
-                && node.listElections().stream().noneMatch(each -> each.isAdmitted())
-                && node.listElections().stream()
-                        .anyMatch(each -> each.leader() != null && !fresh.contains(each.leader()));
         return !members.isEmpty()
-                && !followsSurvivor
                 && node.plan().basis() == Plan.Basis.OWN
                 && !node.decision.hasChangedMembers()
                 && node.plan().voters().hasMajorityAmong(fresh)
