@@ -98,6 +98,18 @@ class FeaturePairsTest {
         assertThat(run.isExcused()).isFalse();
     }
 
+    /**
+     * A known failure, which {@code recovery.md} lists. A restored disk learns from a removed node that it is the only voter,
+     * and stops as stale when it hears the second voter, which cannot elect without it.
+     */
+    @Test
+    void restoredDiskThatTrustsAnOutdatedListOfOneVoterLeavesNoLeader() {
+        FaultScenario scenario = Feature.draw(EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK), 187_669_261);
+
+        assertThat(scenario.run(new CheckedElection(Set.of())).outcome().firstFailure())
+                .startsWith("leader-within-bound");
+    }
+
     /** In every other run, an operator replaces a lost disk. */
     private static Run check(Set<Feature> pair, int seed) {
         FaultScenario scenario = Feature.draw(pair, seed);

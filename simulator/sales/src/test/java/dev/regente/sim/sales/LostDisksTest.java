@@ -107,6 +107,17 @@ class LostDisksTest {
         GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(seed));
     }
 
+    /**
+     * A known failure, which {@code recovery.md} lists. A leader with a slow disk commits a sale with a third voter before
+     * any other node has the list that names that voter. Its disk is then restored, and the operator has to force it.
+     */
+    @Test
+    void forcedDiskOfTwoVotersLosesASaleThatOnlyAnObserverHas() {
+        Scenario scenario = SalesScenarios.nodesWithOtherMembersAndLostDisks(187_661_327);
+        assertThat(new ScenarioRun(new SalesNodeSystem(), scenario).run().firstFailure())
+                .startsWith("Agreement");
+    }
+
     @Test
     void generatorReachesEachNumberOfVotersAndEachWait() {
         Set<String> missing = new TreeSet<>(List.of("1", "2", "3", "5"));

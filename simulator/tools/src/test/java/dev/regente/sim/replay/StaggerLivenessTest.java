@@ -7,6 +7,7 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.election.ElectionScenarios;
 import dev.regente.sim.election.NominationAlgorithm;
 import dev.regente.sim.property.Assumptions;
+import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
@@ -104,6 +105,27 @@ class StaggerLivenessTest {
                 storage: { sync: 258ms }
                 faults: [{ at: 19700ms, crash: [9, 10, 11], silent: true }]
                 """));
+    }
+
+    /**
+     * A known failure, which {@code docs/limits.md} lists. The nodes suspect the leader at different times. Each begins with
+     * the short deadlines, so one lower node after another campaigns too early, and defeats the best one.
+     */
+    @Test
+    void bullyCanMissTheBoundIfACampaignTakesLongerThanTheTimeout() {
+        String cuts = IntStream.rangeClosed(1, 10)
+                .mapToObj(node -> "  - { at: 9200ms, cut: " + node + "->11 }\n")
+                .collect(Collectors.joining());
+        Scenario scenario = ScenarioYaml.read("slow-campaigns.yaml", """
+                seed: 187659842
+                until: 18400ms
+                cluster: { algorithm: bully, safety: leased, nodes: 11, lease: 350ms }
+                network: { latency: 119770us }
+                storage: { sync: 168666174ns }
+                faults:
+                  - { at: 9200ms, crash: leader }
+                """ + cuts);
+        assertThat(new ScenarioRun(scenario).run().firstFailure()).startsWith("leader-within-bound");
     }
 
     /** One lap takes longer than the whole bound of L1 in the larger rings, and a few attempts do in the smallest. */
