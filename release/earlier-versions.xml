@@ -73,6 +73,7 @@
       <relocate-release from="@{from}" version="0.10.0"/>
       <relocate from="@{from}" version="0.11.0-SNAPSHOT"/>
       <relocate-release from="@{from}" version="0.11.0"/>
+      <relocate from="@{from}" version="0.12.0-SNAPSHOT"/>
       <!-- release/make adds each release and its SNAPSHOT here -->
     </sequential>
   </macrodef>
