@@ -17,7 +17,8 @@ public enum EarlierRelease {
     V0_8(8, "legacy-0-8", 6, 2),
     V0_9(9, "legacy-0-9", 7, 3),
     V0_10(10, "legacy-0-10", 8, 4),
-    V0_11(11, "legacy-0-11", 9, 5);
+    V0_11(11, "legacy-0-11", 9, 5),
+    V0_12(12, "legacy-0-12", 10, 6);
 
     private static final EarlierRelease[] ALL = values();
 

@@ -229,8 +229,8 @@ class ReplayCommandTest extends CommandTest {
                 other + String.format(Locale.ROOT, "end %08x%n", crc.getValue()),
                 "the scenario in the recorded run does not match its digest");
         assertRejected(
-                text.replace("regente-run 10", "regente-run 11"),
-                "recorded by another version of Regente, in the format \"regente-run 11\"");
+                text.replace("regente-run 11", "regente-run 12"),
+                "recorded by another version of Regente, in the format \"regente-run 12\"");
         assertRejected("name: a scenario\n", "this is not a recorded run");
         assertRejected("", "this is not a recorded run");
         Path binary = folder.resolve("binary.run");

@@ -87,6 +87,8 @@ class RunFileTest {
         assertThat(CounterexampleFile.parse("regente explore 5\n" + rest).applyFormatDefaults(scenario))
                 .isEqualTo(scenario.with(scenario.cluster().withSetting("legacy-0-11", "true")));
         assertThat(CounterexampleFile.parse("regente explore 6\n" + rest).applyFormatDefaults(scenario))
+                .isEqualTo(scenario.with(scenario.cluster().withSetting("legacy-0-12", "true")));
+        assertThat(CounterexampleFile.parse("regente explore 7\n" + rest).applyFormatDefaults(scenario))
                 .isEqualTo(scenario);
     }
 
@@ -138,7 +140,7 @@ class RunFileTest {
     @Test
     void versionOfTheProgramIsRecorded() {
         String unknown = RunFile.of(failing()).toText();
-        String text = unknown.replaceFirst("regente-run 10\n", "regente-run 10\nregente 0.3.0+abc-dirty\n");
+        String text = unknown.replaceFirst("regente-run 11\n", "regente-run 11\nregente 0.3.0+abc-dirty\n");
         String body = text.substring(0, text.lastIndexOf("end "));
         CRC32 sum = new CRC32();
         sum.update(body.getBytes(StandardCharsets.UTF_8));
@@ -159,7 +161,7 @@ class RunFileTest {
         String text = RunFile.of(failing()).toText();
         assertRejected("hello\n", "this is not a recorded run");
         assertRejected("", "this is not a recorded run");
-        assertRejected(text.replace("regente-run 10", "regente-run 11"), "recorded by another version");
+        assertRejected(text.replace("regente-run 11", "regente-run 12"), "recorded by another version");
         assertRejected(text.substring(0, text.length() / 2), "cut off");
         assertRejected(text.replace("seed: ", "seed: 1"), "checksum does not match");
         for (int at = 20; at < text.length(); at += 97) {
