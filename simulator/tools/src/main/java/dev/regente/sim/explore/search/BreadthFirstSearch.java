@@ -2,6 +2,7 @@ package dev.regente.sim.explore.search;
 
 import dev.regente.sim.jvm.WorkerPool;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +120,8 @@ public final class BreadthFirstSearch<S> {
             generated += slice.size();
             slice.forEach(this::visit);
         }
+        // Otherwise the search would hold two whole levels at the end of each.
+        Collections.fill(level.subList(from, to), null);
     }
 
     private List<Successor<S>> computeSuccessors(List<S> states) {
@@ -150,7 +153,7 @@ public final class BreadthFirstSearch<S> {
     }
 
     private long estimateMemoryBytes() {
-        return model.bytes() + (long) (level.size() + next.size()) * model.stateBytes();
+        return model.bytes() + (long) (level.size() - visited + next.size()) * model.stateBytes();
     }
 
     /**

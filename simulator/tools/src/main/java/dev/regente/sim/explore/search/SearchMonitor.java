@@ -43,7 +43,7 @@ final class SearchMonitor {
             return "the table of visited states has reached its maximum size; lower the bounds, or use a random"
                     + " --strategy";
         }
-        return bytes + seen.estimatePeakBytes() > limits.bytes()
+        return bytes + seen.sizeInBytes() > limits.bytes()
                 ? "the budget of " + (limits.bytes() >> 20) + " MiB is used up"
                 : "";
     }
