@@ -134,6 +134,7 @@ public final class BullyNominator implements Nominator {
 
     private void enterPhase(Phase next) {
         phase = next;
+        preVote.end();
         unanswered.clear();
         awaited = null;
         node.stopTimer(PRECHECK);

@@ -7,9 +7,11 @@ import dev.regente.election.protocol.LocalNode;
 import java.util.TreeSet;
 
 /**
- * Lets the other candidates go first after this node has failed to get or keep a lease that is shorter than the timeout
- * (rule R11). Its links may be fast enough for votes but too slow for a lease, so it could win and lose without end.
- * There is no pause unless another voter has said that it may lead, and the pause ends as soon as one does.
+ * Lets the other candidates go first after this node has lost a lease that is shorter than the timeout (rule R11), because
+ * the cause may still be there. There is no pause unless another voter has said that it may lead, and the pause ends as
+ * soon as one does.
+ *
+ * <p>The pause after late acknowledgements runs only in recordings of release 0.12, whose nodes did not time their pre-votes.
  */
 final class CandidacyPause {
     static final String END = "PAUSE-END";
@@ -43,6 +45,7 @@ final class CandidacyPause {
     /** Begins a pause if a majority has acknowledged the won term, which has nevertheless not become active. */
     void beginIfAcksWereLate() {
         if (node.settings().hasLeaseBelowTimeout()
+                && node.settings().has(LegacyBehaviour.IGNORES_ROUND_TRIPS)
                 && !node.settings().has(LegacyBehaviour.WINS_WITHOUT_LEASE)
                 && leader.isAwaitingAcks()
                 && !leader.holdsToken()

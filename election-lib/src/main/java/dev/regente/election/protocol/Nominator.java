@@ -105,6 +105,14 @@ public interface Nominator {
         /** Sends a pre-vote to all other voters, together with the last leader's resignation if there is one. */
         void sendPreVotes(long round);
 
+        /** Sends the pre-vote of a round to one voter again. */
+        default void repeatPreVote(NodeId voter, long round) {}
+
+        /** Returns whether another voter may lead, as far as this node knows. */
+        default boolean mayAnotherVoterLead() {
+            return false;
+        }
+
         /** Records a term that exists somewhere in the cluster. The next campaign uses a higher one. */
         void observeTerm(long term);
 

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 public final class PreVoteRound {
     private final Confirmation confirmation;
     private final LocalNode node;
+    private final PreVoteTiming timing;
 
     private long round;
     private final TreeSet<NodeId> yes = new TreeSet<>();
@@ -27,6 +28,7 @@ public final class PreVoteRound {
     public PreVoteRound(Confirmation confirmation) {
         this.confirmation = confirmation;
         this.node = confirmation.node();
+        this.timing = new PreVoteTiming(confirmation);
     }
 
     /** Starts a new round of pre-votes, by asking all other voters. */
@@ -36,7 +38,13 @@ public final class PreVoteRound {
         yes.add(node.self());
         namedLeader = null;
         namedTerm = 0;
+        timing.start();
         confirmation.sendPreVotes(round);
+    }
+
+    /** Notes that the nominator counts no further answers to this round. */
+    public void end() {
+        timing.stop();
     }
 
     /** Returns the number of the newest round, 0 before the first. */
@@ -59,13 +67,16 @@ public final class PreVoteRound {
         return yes.size() >= node.quorum();
     }
 
-    /** Counts an answer; returns false if it does not belong to this round. */
+    /** Counts an answer; returns false if it belongs to another round, or is too slow and can only name a leader. */
     public boolean countAnswer(NodeId from, PreCheckAnswer answer) {
-        boolean isThisRound = answer.round() == round && answer.toBoot() == node.boot();
-        if (isThisRound) {
+        if (answer.round() != round || answer.toBoot() != node.boot()) {
+            return false;
+        }
+        boolean isInTime = timing.accept(from, answer);
+        if (isInTime || !answer.yes()) {
             countAnswer(from, answer.yes(), answer.leader(), answer.term());
         }
-        return isThisRound;
+        return isInTime;
     }
 
     /** Counts the answer of a voter. If the answer is no, also records the leader that the voter still follows. */
@@ -104,5 +115,6 @@ public final class PreVoteRound {
         state.nodes("yes", yes);
         namedLeader = state.node("named", namedLeader);
         namedTerm = state.number("namedTerm", namedTerm);
+        timing.saveOrRestoreFields(state);
     }
 }

@@ -85,6 +85,7 @@ public final class RandomNominator implements Nominator {
 
     private void enterPhase(Phase next) {
         phase = next;
+        preVote.end();
         node.stopTimer(SLOT);
         node.stopTimer(PRECHECK);
     }

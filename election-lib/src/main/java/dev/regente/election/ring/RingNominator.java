@@ -251,6 +251,7 @@ public final class RingNominator implements Nominator {
 
     private void enterPhase(Phase next) {
         phase = next;
+        preVote.end();
         nominee = null;
         node.stopTimer(LAP);
         lateLap.stop();

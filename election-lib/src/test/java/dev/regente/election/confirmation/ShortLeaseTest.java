@@ -18,9 +18,11 @@ import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.LeaseExpired;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -140,8 +142,20 @@ class ShortLeaseTest {
         "3000, false, true, false",
         "500, true, true, false"
     })
-    void winnerWithLateAcknowledgementsStepsAsideForAnotherCandidate(
+    void winnerOfRelease012WithLateAcknowledgementsStepsAsideForAnotherCandidate(
             long timeoutMillis, boolean isAcknowledged, boolean otherMayLead, boolean stepsAside) {
+        node.settings = node.settings.withLegacy(Set.of(LegacyBehaviour.IGNORES_ROUND_TRIPS));
+        missAcknowledgements(timeoutMillis, isAcknowledged, otherMayLead);
+        assertThat(declinesNomination()).isEqualTo(stepsAside);
+    }
+
+    @Test
+    void winnerWithLateAcknowledgementsStaysACandidate() {
+        missAcknowledgements(3_000, true, true);
+        assertThat(declinesNomination()).isFalse();
+    }
+
+    private void missAcknowledgements(long timeoutMillis, boolean isAcknowledged, boolean otherMayLead) {
         start(timeoutMillis);
         long term = node.campaign(1);
         node.receive(1, new VoteGranted(1, term));
@@ -151,12 +165,11 @@ class ShortLeaseTest {
             node.receive(1, new HeartbeatAck(1, term, sentNanos, otherMayLead));
         }
         node.fire(Candidate.DEADLINE);
-        assertThat(declinesNomination()).isEqualTo(stepsAside);
     }
 
     @Test
-    void eachFurtherWinnerProlongsThePauseOnce() {
-        winnerWithLateAcknowledgementsStepsAsideForAnotherCandidate(3_000, true, true, true);
+    void eachFurtherWinnerProlongsThePauseOfRelease012Once() {
+        winnerOfRelease012WithLateAcknowledgementsStepsAsideForAnotherCandidate(3_000, true, true, true);
         assertThat(node.effects.timers()).containsEntry(CandidacyPause.END, 9_000L);
         node.effects.pass(3_000);
         for (long term = 2; term <= 3; term++) {

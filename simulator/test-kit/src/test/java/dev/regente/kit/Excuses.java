@@ -5,7 +5,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 
-/** Notes whether a run broke a promise of safety after one of the stated exceptions had occurred in it. */
+/** Notes whether a run broke a promise after one of the stated exceptions had occurred in it. */
 final class Excuses implements Checker {
     private Simulation simulation;
 
@@ -14,6 +14,14 @@ final class Excuses implements Checker {
         simulation = (Simulation) world;
     }
 
+    /** Returns whether only a starved node excuses a breach of L1 or L2. */
+    boolean wasStarvationNeeded() {
+        return simulation != null
+                && simulation.findings().stream()
+                        .anyMatch(finding -> finding.detail().contains("is starved"));
+    }
+
+    /** Returns whether a promise of safety needed an excuse. */
     boolean wereNeeded() {
         return simulation != null
                 && simulation.findings().stream()

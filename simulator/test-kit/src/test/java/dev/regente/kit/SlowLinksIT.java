@@ -8,13 +8,16 @@ import dev.regente.election.ElectionBuilder;
 import dev.regente.election.Safety;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Three nodes over real sockets, whose links are steadily slow. */
+/** Nodes over real sockets, whose links are steadily slow. */
 class SlowLinksIT {
     private static final int NODES = 3;
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -28,16 +31,21 @@ class SlowLinksIT {
 
     private void start(long oneWayMillis, long highestNodeMillis, UnaryOperator<ElectionBuilder> settings)
             throws Exception {
-        network = FaultyNetwork.of(NODES, 7);
-        for (int from = 1; from <= NODES; from++) {
-            for (int to = 1; to <= NODES; to++) {
+        start(NODES, (from, to) -> from == NODES || to == NODES ? highestNodeMillis : oneWayMillis, settings);
+    }
+
+    private void start(
+            int count, ToLongBiFunction<Integer, Integer> oneWayMillis, UnaryOperator<ElectionBuilder> settings)
+            throws Exception {
+        network = FaultyNetwork.of(count, 7);
+        for (int from = 1; from <= count; from++) {
+            for (int to = 1; to <= count; to++) {
                 if (from != to) {
-                    long millis = from == NODES || to == NODES ? highestNodeMillis : oneWayMillis;
-                    network.link(from, to).delay(Duration.ofMillis(millis));
+                    network.link(from, to).delay(Duration.ofMillis(oneWayMillis.applyAsLong(from, to)));
                 }
             }
         }
-        for (int id = 1; id <= NODES; id++) {
+        for (int id = 1; id <= count; id++) {
             ElectionBuilder builder = Election.builder("slow")
                     .node(id)
                     .peers(network.peers(id))
@@ -81,7 +89,6 @@ class SlowLinksIT {
                                 ".*tooSlow=a round trip to a majority takes ([6-9]..|\\d{4,}) ms.*raise the lease \\(500 ms\\).*"));
     }
 
-    /** Such a node can hold up a ring, which {@code docs/limits.md} lists as a limit. */
     @Test
     void distantNodeOfARingNamesItsRoundTripAndTheTimeout() throws Exception {
         start(0, 250, builder -> builder.algorithm(Algorithm.RING).safety(Safety.TOKENS));
@@ -89,6 +96,27 @@ class SlowLinksIT {
         String advice =
                 ".*tooSlow=a round trip to a majority takes ([5-9]..|\\d{4,}) ms.*raise the timeout \\(500 ms\\).*";
         awaitAny(node -> node.equals(distant) && node.explain().toString().matches(advice));
+    }
+
+    /** A close node may win before the distant ones have connected, so the first two leaders step down. */
+    @Test
+    void ringOfThreeCloseAndTwoDistantNodesGetsALastingLeader() throws Exception {
+        start(5, (from, to) -> (from > 3) == (to > 3) ? 0 : 220, builder -> builder.algorithm(Algorithm.RING));
+        for (int round = 0; round < 2; round++) {
+            awaitLastingLeader();
+            nodes.subList(0, 3).forEach(close -> close.stepDown(Duration.ofSeconds(2)));
+        }
+        awaitLastingLeader();
+    }
+
+    /** Waits until one leadership has lasted four timeouts. */
+    private void awaitLastingLeader() throws InterruptedException {
+        Map<Long, Long> firstSeenNanos = new HashMap<>();
+        awaitAny(node -> node.lead()
+                .filter(lead ->
+                        System.nanoTime() - firstSeenNanos.computeIfAbsent(lead.token(), any -> System.nanoTime())
+                                > Duration.ofSeconds(2).toNanos())
+                .isPresent());
     }
 
     @Test

@@ -6,12 +6,15 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
+import dev.regente.sim.internal.DistantLinks;
+import dev.regente.sim.internal.EarlierRelease;
 import dev.regente.sim.internal.NodeRoles;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +24,9 @@ import java.util.function.Predicate;
 /**
  * Tracks the nodes that are too slow for guarantee L1 in {@code docs/concepts/guarantees.md}, or whose disks fail, and
  * decides whether they excuse a failed check of liveness. A node is healthy again when it has been neither for the time
- * that L1 allows for an election. Links whose messages a fault has harmed are treated likewise.
+ * that L1 allows for an election. Links whose messages a fault has harmed are treated likewise, and {@link DistantLinks} never count.
+ *
+ * <p>A starved node that may lead excuses L1 and L2 even beside a healthy majority, because the others may keep deferring to it.
  */
 final class NodeHealth implements Checker {
     private static final long LASTING = Long.MAX_VALUE;
@@ -29,6 +34,9 @@ final class NodeHealth implements Checker {
     /** The properties that a preferred leader breaks if it fails to win again and again. */
     private static final Set<String> STABILITY =
             Set.of("stable-leader", "undisturbed-lead", "terms-bounded", "leader-changes-bounded");
+
+    private static final String BOUND = "leader-within-bound";
+    private static final Set<String> L1_AND_L2 = Set.of(BOUND, "agreed-leader", "stable-leader");
 
     private record Problem(String reason, boolean isSlow, long untilNanos) {
         Problem endedBy(long nanos) {
@@ -46,7 +54,13 @@ final class NodeHealth implements Checker {
     private final boolean hasDatabase;
     private final boolean hasPreferredLeader;
     private final boolean predatesRelease011;
+    private final boolean predatesRelease013;
+    private final DistantLinks distantLinks;
     private final Map<NodeId, Problem> problems = new TreeMap<>();
+    private final Map<NodeId, Problem> starvations = new TreeMap<>();
+    /** Each slowed node's time for one event: the shortest wait since its speed changed, because a wait includes the queue. */
+    private final Map<NodeId, Long> eventNanos = new TreeMap<>();
+
     private boolean hasSeenFault;
 
     NodeHealth(Scenario scenario, Simulation simulation, SystemRun system, LeaderView view, Assumptions assumptions) {
@@ -60,6 +74,21 @@ final class NodeHealth implements Checker {
         this.hasDatabase = scenario.cluster().algorithm().equals("database");
         this.hasPreferredLeader = scenario.cluster().preemption().equals("after-stable");
         this.predatesRelease011 = LibrarySettings.predatesRelease011(scenario.cluster());
+        this.predatesRelease013 = EarlierRelease.V0_12.covers(cluster.settings());
+        this.distantLinks = new DistantLinks(scenario);
+    }
+
+    /** Returns the claims without the assumptions that this class judges link by link. */
+    Map<String, Set<Assumption>> narrow(Map<String, Set<Assumption>> claims) {
+        if (!distantLinks.exist() || !claims.containsKey(BOUND)) {
+            return claims;
+        }
+        Set<Assumption> fewer = EnumSet.noneOf(Assumption.class);
+        fewer.addAll(claims.get(BOUND));
+        fewer.remove(Assumption.ANSWERS_IN_TIME);
+        Map<String, Set<Assumption>> narrowed = new TreeMap<>(claims);
+        narrowed.put(BOUND, fewer);
+        return narrowed;
     }
 
     @Override
@@ -69,12 +98,37 @@ final class NodeHealth implements Checker {
         if (!hasSeenFault || node == null) {
             return;
         }
-        Problem problem = world.isUp(node) ? diagnose(node) : null;
-        if (problem != null) {
-            problems.put(node, problem);
+        long waitNanos = simulation.impairment(node).eventNanos();
+        if (occurrence.kind() == Occurrence.Kind.NODE) {
+            eventNanos.put(node, waitNanos);
         } else {
-            problems.computeIfPresent(node, (id, before) -> before.endedBy(world.now()));
+            eventNanos.computeIfPresent(node, (id, before) -> Math.min(before, waitNanos));
         }
+        update(problems, node, world.isUp(node) ? diagnose(node) : null);
+        update(starvations, node, world.isUp(node) ? diagnoseStarvation(node) : null);
+    }
+
+    private void update(Map<NodeId, Problem> known, NodeId node, Problem present) {
+        if (present != null) {
+            known.put(node, present);
+        } else {
+            known.computeIfPresent(node, (id, before) -> before.endedBy(simulation.now()));
+        }
+    }
+
+    private Problem diagnoseStarvation(NodeId node) {
+        long roundNanos =
+                simulation.nodes().size() * eventNanos.getOrDefault(node, 0L);
+        boolean counts = roundNanos > cluster.heartbeatNanos() * 3 / 2
+                && !predatesRelease013
+                && LibrarySettings.usesMajority(cluster)
+                && cluster.member(node).role() == Roster.Role.VOTER;
+        return counts
+                ? new Problem(
+                        node + " is starved: one event for each node takes it more than 1.5 heartbeat intervals",
+                        true,
+                        LASTING)
+                : null;
     }
 
     private Problem diagnose(NodeId node) {
@@ -93,13 +147,24 @@ final class NodeHealth implements Checker {
      * @param node the node on which the property is broken; null if it concerns no single node
      */
     String excuse(String property, NodeId node) {
+        String excuse = excuseByHealth(property, node);
+        if (excuse != null || !L1_AND_L2.contains(property)) {
+            return excuse;
+        }
+        return starvations.values().stream()
+                .filter(this::isRecent)
+                .map(problem -> OUTSIDE + Assumption.ANSWERS_IN_TIME + ": " + problem.reason())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private String excuseByHealth(String property, NodeId node) {
         List<NodeId> unhealthy =
                 problems.keySet().stream().filter(this::isUnhealthy).toList();
         if (unhealthy.isEmpty()) {
-            String harm = assumptions.describeFirstBroken(Set.of(Assumption.NO_MESSAGE_FAULTS));
-            return harm != null && property.equals("leader-within-bound") && !hasHealthyQuorum()
-                    ? OUTSIDE + harm
-                    : null;
+            String harm = assumptions.describeFirstBroken(
+                    distantLinks.exist() ? Set.of(Assumption.ANSWERS_IN_TIME) : Set.of(Assumption.NO_MESSAGE_FAULTS));
+            return harm != null && property.equals(BOUND) && !hasHealthyQuorum() ? OUTSIDE + harm : null;
         }
         if (STABILITY.contains(property) && hasPreferredLeader && !hasDatabase && !predatesRelease011) {
             for (NodeId each : simulation.nodes()) {
@@ -113,7 +178,7 @@ final class NodeHealth implements Checker {
         boolean hasSlowNode = unhealthy.stream().anyMatch(this::isSlow);
         boolean isPromised =
                 switch (property) {
-                    case "leader-within-bound" -> hasHealthyQuorum();
+                    case BOUND -> hasHealthyQuorum();
                     case "agreed-leader" -> (hasHealthyQuorum() || canFoundCluster()) && !doHealthyNodesAgree();
                     case "followed-within-bound", "no-votes-when-cut-off", "warned-before-loss" -> !isUnhealthyNode;
                     case "undisturbed-lead", "stable-leader" -> node == null || reachesHealthyQuorum(node);
@@ -130,8 +195,11 @@ final class NodeHealth implements Checker {
     }
 
     private boolean isUnhealthy(NodeId node) {
-        Problem problem = problems.get(node);
-        return problem != null && problem.untilNanos() >= simulation.now() - boundNanos;
+        return problems.containsKey(node) && isRecent(problems.get(node));
+    }
+
+    private boolean isRecent(Problem problem) {
+        return problem.untilNanos() >= simulation.now() - boundNanos;
     }
 
     private boolean isSlow(NodeId node) {
@@ -202,7 +270,9 @@ final class NodeHealth implements Checker {
 
     private boolean reaches(NodeId node, NodeId other) {
         return other.equals(node)
-                || (simulation.connected(node, other) && !assumptions.isLinkHarmed(node, other, simulation.now()));
+                || (simulation.connected(node, other)
+                        && !distantLinks.contains(node, other)
+                        && !assumptions.isLinkHarmed(node, other, simulation.now()));
     }
 
     private boolean doHealthyNodesAgree() {

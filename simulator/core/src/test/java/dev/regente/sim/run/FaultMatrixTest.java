@@ -140,8 +140,8 @@ class FaultMatrixTest {
     }
 
     /**
-     * A known failure, which {@code docs/limits.md} lists. Node 3 wins each vote, but handles the acknowledgements too late.
-     * The others count as healthy, and keep deferring to it.
+     * This is why L1 requires that no node is starved. Node 3 wins each vote, but handles the acknowledgements too late, and
+     * the others keep deferring to it.
      */
     @Test
     void nodesThatNeedAHeartbeatIntervalForEachEventCanStayWithoutALeader() {
@@ -151,7 +151,10 @@ class FaultMatrixTest {
                 "{ at: 23ms, slow-node: all, by: 100ms }",
                 "{ at: 56ms, clog: any->leader, for: 300ms }");
 
-        assertThat(outcome.firstFailure()).startsWith("leader-within-bound");
+        assertThat(outcome.firstFailure()).isEqualTo("none");
+        assertThat(outcome.findings())
+                .anyMatch(each -> each.property().equals("leader-within-bound")
+                        && each.detail().contains("answers-in-time"));
     }
 
     /** Runs two kinds of fault on a random cluster, and returns the findings. */

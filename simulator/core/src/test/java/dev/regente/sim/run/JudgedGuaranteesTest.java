@@ -26,13 +26,15 @@ class JudgedGuaranteesTest {
         safety: leased      | { at: 1s, drift-clock: 1, by: -10001ppm }            | [S1]         | [L1, S2]     | clock-bound
         safety: leased      | { at: 1s, jump-clock: 1, by: 1s }                    | [S1]         | [L1, S2]     | clock-bound
         safety: leased      | { at: 1s, slow-link: any--any, by: 190ms }           | [L1, S1, S2] | []           |
-        safety: leased      | { at: 1s, slow-link: any--any, by: 200ms }           | [S1, S2]     | [L1, L2]     | no-message-faults
+        safety: leased      | { at: 1s, slow-link: any--any, by: 200ms }           | [S1, S2]     | [L1]         | no-message-faults
+        settings: { roles: [witness, witness, voter] } | { at: 1s, slow-link: any--any, by: 200ms } | [S1, S2] | [L1, L2] | no-message-faults
         safety: leased      | { at: 1s, slow-link: any--1, by: 1s }                | [L1, S1, S2] | []           |
         safety: leased      | { at: 1s, clog: any--any, for: 1s }                  | [L1, S1, S2] | []           |
         safety: leased      | { at: 1s, clog: any--any, for: 3s }                  | [S1, S2]     | [L1]         | no-message-faults
         safety: leased      | { at: 1s, match: HEARTBEAT 3->1, do: drop }          | [S1, S2]     | [L1]         | no-message-faults
         safety: leased      | { at: 1s, match: HEARTBEAT any->any, do: duplicate } | [L1, S1, S2] | []           |
         safety: leased      | { at: 1s, slow-disk: [2, 3], by: 1s }                | [S1, S2]     | [L1]         | answers-in-time
+        safety: leased      | { at: 1s, slow-node: 1, by: 60ms }                   | [S1, S2]     | [L1]         | n1 is starved
         safety: leased      | { at: 1s, restore: [1, 2, 3], to: 1ms ago }          | [L1, S1, S2] | []           |
         safety: leased      | { at: 1s, restore: 1, to: 1s ago, silent: true }     | []           | [L1, S1, S2] | honest-disk
         safety: leased      | { at: 1s, members: [2, 3] }                          | [L1, S1, S2] | []           |
@@ -61,10 +63,10 @@ class JudgedGuaranteesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         safety: leased      | latency: 150ms, loss: 5% | { at: 2s, crash: 1 }                             | the network loses
-        safety: tokens      | latency: 200ms | { at: 2s, crash: 1 }                                       | at most 133 ms
+        safety: tokens, settings: { roles: [witness, witness, voter] } | latency: 200ms | { at: 2s, crash: 1 }                                       | at most 133 ms
         safety: tokens      | latency: { uniform: [1ms, 200ms] } | { at: 2s, crash: 1 }                    |
         algorithm: database | loss: 20%      | { at: 2s, crash: 1 }                                       | lease store
-        safety: leased      | loss: 0%       | { at: 1s, slow-link: any--any, by: 220ms }                 | no-message-faults
+        settings: { roles: [witness, witness, voter] } | loss: 0% | { at: 1s, slow-link: any--any, by: 220ms }                 | no-message-faults
         safety: leased      | straggle: 2%   | { at: 2s, crash: 1 }, { at: 5s, slow-link: any->any, by: 150ms } | lost or late
         safety: leased      | straggle: 2%   | { at: 2s, crash: 1 }, { at: 5s, slow-node: all, by: 45ms } | lost or late
         down: [3]           | straggle: 2%   | { at: 0s, members: [1, 2] }, { at: 2s, members: [1, 2, 3] }, { at: 5s, slow-link: any->any, by: 150ms } | change of members

@@ -70,6 +70,14 @@ class NodeHealthTest {
             leader-within-bound   | slow-disk: all, by: 240ms           | true
             leader-within-bound   | slow-disk: all, by: 245ms           | false
             leader-within-bound   | slow-node: all, by: 10ms            | true
+            leader-within-bound   | slow-node: 1, by: 50ms              | true
+            leader-within-bound   | slow-node: 3, by: 30ms              | true
+            leader-within-bound   | slow-node: 1, by: 51ms              | false
+            leader-within-bound   | slow-node: 1, by: 51ms, for: 2s     | true
+            agreed-leader         | slow-node: 1, by: 51ms              | false
+            stable-leader         | slow-node: 1, by: 50ms              | true
+            stable-leader         | slow-node: 1, by: 51ms              | false
+            followed-within-bound | slow-node: 1, by: 51ms              | true
             leader-within-bound   | slow-disk: 1, by: 2s                | true
             leader-within-bound   | slow-disk: [1, 2], by: 2s           | false
             leader-within-bound   | slow-disk: [1, 2], by: 15s, for: 2s | true
@@ -94,6 +102,35 @@ class NodeHealthTest {
     void excuseIsAsNarrowAsTheGuarantee(String property, String fault, boolean isViolation) {
         assertThat(runWithPlantedViolation(scenario("", "{ at: 1s, " + fault + " }", ""), property))
                 .hasSize(isViolation ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"roles: [witness, voter, voter]", "legacy-0-12: true"})
+    void starvedNodeIsNoExcuseIfItMayNotLeadOrInAnEarlierRelease(String setting) {
+        Scenario scenario = scenario("settings: { " + setting + " }", "{ at: 1s, slow-node: 1, by: 60ms }", "");
+        assertThat(runWithPlantedViolation(scenario, "leader-within-bound")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   |                           | true
+            a: [1, 2], b: [3]      | a->b: 1ms, b->a: 450ms              | 1ms   |                           | true
+            a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   | { at: 1s, crash: 1 }      | false
+            a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   | { at: 1s, crash: 1, for: 1s } | true
+            a: [1, 2], b: [3]      | a--b: 220ms                         | 300ms |                           | false
+            a: [1], b: [2], c: [3] | a--b: 220ms, a--c: 220ms, b--c: 220ms | 1ms |                           | false
+            a: [1], b: [2], c: [3] | a--b: 220ms, a--c: 220ms, b--c: 150ms | 1ms |                           | true
+            """)
+    void distantRegionIsNoExcuseForACloseMajority(
+            String regions, String between, String sync, String fault, boolean isViolation) {
+        Scenario scenario =
+                ScenarioYaml.read("test", """
+                until: 25s
+                network: { regions: { %s }, between: { %s } }
+                storage: { sync: %s }
+                faults: [%s]
+                """.formatted(regions, between, sync, fault == null ? "" : fault));
+        assertThat(runWithPlantedViolation(scenario, "leader-within-bound")).hasSize(isViolation ? 1 : 0);
     }
 
     private static List<Violation> runWithPlantedViolation(Scenario scenario, String property) {

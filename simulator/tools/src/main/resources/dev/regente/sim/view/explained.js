@@ -46,6 +46,7 @@ const Explained = {
     "no-member-any-more": ["was removed from the cluster: {voters} vote without it", "foi removido do cluster: {voters} votam sem ele"],
     "nothing-to-replace": ["has a record of its own, so there is no lost disk to replace", "tem registro próprio: não há disco perdido a substituir"],
     "other-history": ["ignores {of}, whose members have another history: {reason}", "ignora {of}, cujos membros têm outra história: {reason}"],
+    "answer-too-slow": ["does not count the answer of {from}, which took longer than a leader can wait", "não conta a resposta de {from}, que demorou mais do que um líder pode esperar"],
     "gives-way": ["gives {to} the time to win, because slow campaigns would keep overtaking each other", "dá a {to} o tempo de vencer, porque campanhas lentas ficariam ultrapassando uma à outra"],
     "stale-disk": ["stops for good: {shownBy} has members that its disk has forgotten", "para de vez: {shownBy} tem membros que seu disco esqueceu"],
     "mute": ["follows, but may neither vote nor lead: {reason}", "segue, mas não pode votar nem liderar: {reason}"],

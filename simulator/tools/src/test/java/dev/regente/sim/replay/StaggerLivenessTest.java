@@ -108,11 +108,11 @@ class StaggerLivenessTest {
     }
 
     /**
-     * A known failure, which {@code docs/limits.md} lists. The nodes suspect the leader at different times. Each begins with
-     * the short deadlines, so one lower node after another campaigns too early, and defeats the best one.
+     * The nodes suspect the leader at different times. If each began with the short deadline, one lower node after another
+     * would campaign too early, and defeat the best one.
      */
     @Test
-    void bullyCanMissTheBoundIfACampaignTakesLongerThanTheTimeout() {
+    void bullyKeepsTheBoundIfACampaignTakesLongerThanTheTimeout() {
         String cuts = IntStream.rangeClosed(1, 10)
                 .mapToObj(node -> "  - { at: 9200ms, cut: " + node + "->11 }\n")
                 .collect(Collectors.joining());
@@ -125,7 +125,9 @@ class StaggerLivenessTest {
                 faults:
                   - { at: 9200ms, crash: leader }
                 """ + cuts);
-        assertThat(new ScenarioRun(scenario).run().firstFailure()).startsWith("leader-within-bound");
+        ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run();
+        assertThat(outcome.firstFailure()).isEqualTo("none");
+        assertThat(outcome.judgedGuarantees()).contains("L1");
     }
 
     /** One lap takes longer than the whole bound of L1 in the larger rings, and a few attempts do in the smallest. */
