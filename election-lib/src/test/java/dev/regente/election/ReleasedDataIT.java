@@ -226,7 +226,10 @@ class ReleasedDataIT {
         "0.10, restored, 1",
         "0.11, three, 1",
         "0.11, named, 1",
-        "0.11, restored, 1"
+        "0.11, restored, 1",
+        "0.12, three, 1",
+        "0.12, named, 1",
+        "0.12, restored, 1"
     })
     void storedVotersAreRead(String release, String story, long lastToken) throws Exception {
         unpack(release);
@@ -269,7 +272,7 @@ class ReleasedDataIT {
 
     /** Three voters were stopped, and node 1 was forced to go on alone. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12"})
     void forcedDirectoryLeadsAlone(String release) throws Exception {
         unpack(release);
         Election forced = startOrders("forced", 1, LoopbackPorts.peers(3));
