@@ -26,6 +26,10 @@ jobs:
     timeout-minutes: 350
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - name: Fail without the history, because the tests with earlier releases would be skipped
+        run: test -e .git && test "$(git rev-parse --is-shallow-repository)" = false
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

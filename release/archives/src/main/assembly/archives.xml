@@ -93,6 +93,7 @@
         <include>simulator/test-kit/src/test/java/dev/regente/kit/ElectionProperties.java</include>
         <include>simulator/test-kit/src/test/java/dev/regente/kit/TicketServerTest.java</include>
         <include>simulator/test-kit/src/test/java/dev/regente/kit/manual/*.java</include>
+        <include>release/commits.txt</include>
         <include>release/owner.properties</include>
       </includes>
       <excludes>

@@ -10,8 +10,6 @@ import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.tcp.LoopbackPorts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.Logger;
 
 /** Tests the rules for founding a cluster over real sockets and disks, also beside nodes of release 0.6. */
 class FoundingIT {
@@ -45,13 +42,6 @@ class FoundingIT {
     private final Map<Integer, AutoCloseable> running = new TreeMap<>();
     private final Map<Integer, Election> elections = new TreeMap<>();
     private final List<Long> tokens = new CopyOnWriteArrayList<>();
-    private final URLClassLoader release = new URLClassLoader(
-            new URL[] {
-                FoundingIT.class.getResource("/released/0.6/library.jar"),
-                ReleasedMember.class.getProtectionDomain().getCodeSource().getLocation(),
-                Logger.class.getProtectionDomain().getCodeSource().getLocation()
-            },
-            ClassLoader.getPlatformClassLoader());
 
     private String[] places;
 
@@ -63,7 +53,6 @@ class FoundingIT {
     @AfterEach
     void closeAll() throws Exception {
         stopAll();
-        release.close();
     }
 
     private String peers(int... ids) {
@@ -97,7 +86,8 @@ class FoundingIT {
     }
 
     private void startReleased(int id, String peers) throws Exception {
-        running.put(id, (AutoCloseable) release.loadClass(ReleasedMember.class.getName())
+        running.put(id, (AutoCloseable) ReleasedLibraries.OF_CHECKOUT
+                .load("0.6.0", ReleasedMember.class)
                 .getConstructor(int.class, String.class, Path.class)
                 .newInstance(id, peers, data(id)));
     }
@@ -524,7 +514,8 @@ class FoundingIT {
     void releasedNodeWithNamedElectionsCountsAsARunningCluster() throws Exception {
         Path key = directory.resolve("key");
         new SharedKeyFile(key).create();
-        Object old = release.loadClass(ReleasedNode.class.getName())
+        Object old = ReleasedLibraries.OF_CHECKOUT
+                .load("0.6.0", ReleasedNode.class)
                 .getConstructor(int.class, String.class, Path.class, Path.class)
                 .newInstance(3, peers(3), data(3), key);
         running.put(3, (AutoCloseable) old);

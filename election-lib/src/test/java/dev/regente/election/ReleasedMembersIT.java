@@ -4,8 +4,6 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.tcp.LoopbackPorts;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,7 +14,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.Logger;
 
 /** Nodes of release 0.3, which keep no history of the members, change the members together with nodes of this build. */
 class ReleasedMembersIT {
@@ -24,18 +21,13 @@ class ReleasedMembersIT {
     Path directory;
 
     private final Map<Integer, AutoCloseable> nodes = new TreeMap<>();
-    private URLClassLoader release;
+    private Class<?> releasedMember;
     private String[] addresses;
 
     @BeforeEach
     void loadRelease() throws Exception {
         addresses = LoopbackPorts.peers(4).replaceAll("\\d=", "").split(",");
-        URL[] classes = {
-            getClass().getResource("/released/0.3/library.jar"),
-            ReleasedMember.class.getProtectionDomain().getCodeSource().getLocation(),
-            Logger.class.getProtectionDomain().getCodeSource().getLocation()
-        };
-        release = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader());
+        releasedMember = ReleasedLibraries.OF_CHECKOUT.load("0.3.0", ReleasedMember.class);
     }
 
     @AfterEach
@@ -43,13 +35,12 @@ class ReleasedMembersIT {
         for (AutoCloseable node : nodes.values()) {
             node.close();
         }
-        release.close();
     }
 
     /** Node 1 is the first voter; all others list themselves as observers. */
     private void start(int id, boolean released) throws Exception {
         String peers = "1=" + addresses[0] + (id == 1 ? "" : "," + id + "=" + addresses[id - 1] + "/observer");
-        Class<?> type = released ? release.loadClass(ReleasedMember.class.getName()) : ReleasedMember.class;
+        Class<?> type = released ? releasedMember : ReleasedMember.class;
         nodes.put(id, (AutoCloseable) type.getConstructor(int.class, String.class, Path.class)
                 .newInstance(id, peers, directory.resolve("n" + id)));
     }

@@ -3,9 +3,8 @@ package dev.regente.election.schedule;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.ReleasedLibraries;
 import dev.regente.election.schedule.SlotStore.Slot;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,15 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.Logger;
 
-/** One job on two nodes, of which one has the jar of release 0.4.0 and the other this build. */
+/** One job on two nodes, of which one has the library of release 0.4.0 and the other this build. */
 @ExtendWith(HeartbeatThreads.class)
 class ReleasedJobIT {
     private static final Duration NEVER = Duration.ofHours(1);
@@ -29,24 +26,11 @@ class ReleasedJobIT {
     @TempDir
     Path directory;
 
-    private final URLClassLoader release = new URLClassLoader(
-            new URL[] {
-                getClass().getResource("/released/0.4/library.jar"), locationOf(getClass()), locationOf(Logger.class)
-            },
-            ClassLoader.getPlatformClassLoader());
     private final List<Instant> ran = new ArrayList<>();
 
-    private static URL locationOf(Class<?> type) {
-        return type.getProtectionDomain().getCodeSource().getLocation();
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        release.close();
-    }
-
     private LongToIntFunction job(boolean isReleased, Duration limit, Consumer<Instant> work) throws Exception {
-        Class<?> type = isReleased ? release.loadClass(JobOfAnyRelease.class.getName()) : JobOfAnyRelease.class;
+        Class<?> type =
+                isReleased ? ReleasedLibraries.OF_CHECKOUT.load("0.4.0", JobOfAnyRelease.class) : JobOfAnyRelease.class;
         assertThat(type == JobOfAnyRelease.class).isNotEqualTo(isReleased);
         return (LongToIntFunction)
                 type.getConstructor(Path.class, Duration.class, Consumer.class).newInstance(directory, limit, work);
