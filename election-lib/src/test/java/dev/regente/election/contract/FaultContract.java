@@ -124,12 +124,12 @@ abstract class FaultContract {
 
     @ParameterizedTest
     @MethodSource("faults")
-    void guardWithLimitCommitsAllOrNothing(Fault fault) throws Exception {
+    void guardAtCommitCommitsAllOrNothing(Fault fault) throws Exception {
         JdbcGuard guard = JdbcGuard.of("orders");
         failEachCall(fault, (faulty, random) -> {
             database.execute("UPDATE regente_fencing SET token = 5");
             AtomicInteger told = new AtomicInteger();
-            Throwable failure = catchThrowable(() -> guard.inTransaction(
+            Throwable failure = catchThrowable(() -> guard.runFencedAtCommit(
                     faulty.dataSource(),
                     5,
                     Duration.ofMinutes(5),

@@ -70,10 +70,11 @@ abstract class PauseContract {
 
         private static String write(DataSource database, Pause pause) throws IOException {
             try {
-                JdbcGuard.of("orders").inTransaction(database, 1, pause == Pause.IN_WORK ? LONG : SHORT, connection -> {
-                    execute(connection, "INSERT INTO written VALUES (1)");
-                    pauseIf(pause == Pause.IN_WORK);
-                });
+                JdbcGuard.of("orders")
+                        .runFencedAtCommit(database, 1, pause == Pause.IN_WORK ? LONG : SHORT, connection -> {
+                            execute(connection, "INSERT INTO written VALUES (1)");
+                            pauseIf(pause == Pause.IN_WORK);
+                        });
                 return "committed";
             } catch (StaleTokenException e) {
                 return "refused";
@@ -126,7 +127,7 @@ abstract class PauseContract {
             assertThat(readLine(old)).isEqualTo("paused");
             signal("STOP", old);
             guard.seal(database.pool, 2, LONG.dividedBy(4));
-            guard.inTransaction(database.pool, 2, LONG, it -> execute(it, "INSERT INTO written VALUES (2)"));
+            guard.runFencedAtCommit(database.pool, 2, LONG, it -> execute(it, "INSERT INTO written VALUES (2)"));
             signal("CONT", old);
             old.getOutputStream().close();
             assertThat(readLine(old)).isEqualTo(pause == Pause.IN_WORK ? "refused" : "failed");
@@ -156,7 +157,7 @@ abstract class PauseContract {
                 : "SELECT setting FROM pg_settings WHERE name = 'idle_in_transaction_session_timeout'";
         try (Connection only = database.connect()) {
             long before = Database.number(only, query);
-            guard.inTransaction(Database.sharing(only), 1, LONG, it -> assertThat(Database.number(it, query))
+            guard.runFencedAtCommit(Database.sharing(only), 1, LONG, it -> assertThat(Database.number(it, query))
                     .isEqualTo(before));
             assertThat(Database.number(only, query)).isEqualTo(before);
         }
@@ -172,7 +173,7 @@ abstract class PauseContract {
                     .isInstanceOf(isMySql ? SQLTimeoutException.class : PSQLException.class)
                     .hasFieldOrPropertyWithValue("SQLState", isMySql ? "70100" : "57014")
                     .hasMessageContaining("an open transaction of an earlier leader holds the guard")
-                    .hasMessageContaining("give inTransaction a limit")
+                    .hasMessageContaining("use runFencedAtCommit")
                     .cause()
                     .isInstanceOf(SQLException.class);
             open.commit();

@@ -110,24 +110,25 @@ abstract class TransactionContract {
 
     @ParameterizedTest
     @EnumSource
-    void guardWithLimitCommitsOnlyTheTransactionThatBegan(Between between) throws Exception {
+    void guardAtCommitCommitsOnlyTheTransactionThatBegan(Between between) throws Exception {
         JdbcGuard guard = database.sealedGuard(5);
         assertOutcome(
-                between, catchThrowable(() -> guard.inTransaction(database.pool, 5, LONG, it -> work(it, between))));
+                between,
+                catchThrowable(() -> guard.runFencedAtCommit(database.pool, 5, LONG, it -> work(it, between))));
         assertThat(database.number("SELECT COUNT(*) FROM regente_fencing")).isEqualTo(1);
     }
 
     @Test
-    void guardWithLimitSealsBeforeTheWorkAndChecksAtTheCommit() throws Exception {
+    void guardAtCommitSealsBeforeTheWorkAndChecksAtTheCommit() throws Exception {
         JdbcGuard guard = database.sealedGuard(5);
-        assertThatThrownBy(() -> guard.inTransaction(database.pool, 6, LONG, connection -> {
+        assertThatThrownBy(() -> guard.runFencedAtCommit(database.pool, 6, LONG, connection -> {
                     assertThat(database.number("SELECT token FROM regente_fencing"))
                             .isEqualTo(6);
                     execute(connection, "INSERT INTO written VALUES (6)");
                     guard.seal(database.pool, 7);
                 }))
                 .isInstanceOf(StaleTokenException.class);
-        assertThatThrownBy(() -> guard.inTransaction(database.pool, 6, LONG, connection -> {
+        assertThatThrownBy(() -> guard.runFencedAtCommit(database.pool, 6, LONG, connection -> {
                     throw new AssertionError("the work has begun");
                 }))
                 .isInstanceOf(StaleTokenException.class);
@@ -144,7 +145,7 @@ abstract class TransactionContract {
             }
             return call.proceed();
         });
-        assertThatThrownBy(() -> guard.inTransaction(deleting, 4, LONG, it -> {}))
+        assertThatThrownBy(() -> guard.runFencedAtCommit(deleting, 4, LONG, it -> {}))
                 .hasMessageContaining("has no row");
         assertThat(database.number("SELECT COUNT(*) FROM regente_fencing")).isZero();
     }
@@ -157,7 +158,7 @@ abstract class TransactionContract {
             database.execute("DELETE FROM regente_fencing");
             assertThatThrownBy(() -> guard.inTransaction(database.pool, 4, it -> {}))
                     .hasMessageContaining("has no row");
-            assertThatThrownBy(() -> guard.inTransaction(database.pool, 4, LONG, it -> {}))
+            assertThatThrownBy(() -> guard.runFencedAtCommit(database.pool, 4, LONG, it -> {}))
                     .hasMessageContaining("has no row");
             seal.run();
             assertThat(database.number("SELECT token FROM regente_fencing")).isEqualTo(5);
