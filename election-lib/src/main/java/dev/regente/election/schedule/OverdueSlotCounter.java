@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,11 @@ final class OverdueSlotCounter {
     private @Nullable Instant readAt;
     /** No slot is overdue before this time. */
     private Instant quietUntil = Instant.MIN;
+
+    /** When this node last knew no leader. */
+    private Instant leaderlessAt = Instant.MIN;
+    /** Whether the slots that are overdue now have been logged. */
+    private boolean hasWarned;
 
     private volatile int count;
 
@@ -70,9 +76,15 @@ final class OverdueSlotCounter {
      * Recounts the overdue slots from the store. Does nothing if the store was read recently, or no slot can be overdue
      * yet.
      *
+     * @param initialDelay for how long after its deployment a new job has no overdue slots
+     * @param knowsLeader whether this node knows a leader. The warning is about the leader, so it waits until one has had
+     *     time to run the job. The election itself warns if it has no leader
      * @param onRead receives the job's row if it was read
      */
-    void update(Instant now, Consumer<@Nullable Run> onRead) {
+    void update(Instant now, Duration initialDelay, boolean knowsLeader, Consumer<@Nullable Run> onRead) {
+        if (!knowsLeader || leaderlessAt.isAfter(now)) {
+            leaderlessAt = now;
+        }
         boolean isQuiet = readAt != null
                 && !now.isBefore(readAt)
                 && (now.isBefore(quietUntil) || now.isBefore(readAt.plus(BETWEEN_READS)));
@@ -89,8 +101,10 @@ final class OverdueSlotCounter {
             onRead.accept(last);
             // Count only slots after this process created the job. Earlier times may have been covered by another
             // schedule, or by the job's former name.
-            Instant from =
-                    rows.readLastSlotAt(last, now).filter(createdAt::isBefore).orElse(createdAt);
+            Instant from = rows.readLastSlotAt(last, now)
+                    .or(() -> Optional.of(findDeployment(last).plus(initialDelay)))
+                    .filter(createdAt::isBefore)
+                    .orElse(createdAt);
             Instant next = slots.nextSlotAfter(from);
             quietUntil = next == null ? Instant.MAX : next.plus(GRACE);
             if (last != null && !last.done()) {
@@ -99,7 +113,8 @@ final class OverdueSlotCounter {
             }
             int late = slots.countBetween(from, now.minus(GRACE));
             int overdue = late == 0 || (!countsDuringRuns && lock.observeOtherRun()) ? 0 : late;
-            if (overdue > 0 && count == 0) {
+            if (overdue > 0 && !hasWarned && now.isAfter(leaderlessAt.plus(GRACE))) {
+                hasWarned = true;
                 LOG.warn(
                         "{}: no node has started the run scheduled for {}, and this node is not the leader. The"
                                 + " leader's scheduler may be busy with other jobs or an earlier run, or the leader may"
@@ -115,9 +130,15 @@ final class OverdueSlotCounter {
         }
     }
 
+    /** Returns when a job that has never run was first deployed, as far as this node knows. */
+    private Instant findDeployment(@Nullable Run row) {
+        return row != null && row.slot().isBefore(createdAt) ? row.slot() : createdAt;
+    }
+
     private void setCount(int overdue) {
         if (overdue != count) {
-            if (overdue == 0) {
+            if (overdue == 0 && hasWarned) {
+                hasWarned = false;
                 LOG.info("{}: no scheduled run is overdue any more", rows.job());
             }
             count = overdue;

@@ -2,6 +2,7 @@ package dev.regente.election.schedule;
 
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
+import dev.regente.election.Leadership;
 import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.loop.RunningJobs;
 import dev.regente.election.schedule.kernel.DueSlots;
@@ -21,6 +22,8 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -78,6 +81,7 @@ public final class ScheduledJob {
     private final SlotKernel kernel;
     private final OverdueSlotCounter overdue;
     private final SlotClock clock;
+    private final Instant createdAt;
     /**
      * Held during a poll, which is one call of {@link #runDue}. It protects {@code kernel} and {@code lock} from
      * concurrent use.
@@ -101,6 +105,9 @@ public final class ScheduledJob {
     private volatile boolean isAwaitedElsewhere;
     private volatile int maxCatchUp;
     private volatile BooleanSupplier condition = () -> true;
+    /** For how long after its deployment a new job misses no slot, and has none overdue. */
+    private volatile Duration initialDelay = Duration.ZERO;
+
     private volatile @Nullable RunInProgress running;
     /** The last run that was logged as taking too long. */
     private volatile @Nullable RunInProgress lastOverrun;
@@ -156,7 +163,7 @@ public final class ScheduledJob {
         this.clock = new SlotClock(name, clock);
         this.maxCatchUp = isExactlyOnce() ? DueSlots.MAX_COUNTED : 1;
         DueSlots due = new DueSlots(schedule::next);
-        Instant createdAt = this.clock.now();
+        this.createdAt = this.clock.now();
         this.kernel = new SlotKernel(due, createdAt, lock.kernel(), reports, Set.of());
         this.overdue = new OverdueSlotCounter(due, createdAt, rows, lock, reports, isExactlyOnce());
     }
@@ -248,6 +255,10 @@ public final class ScheduledJob {
      */
     public ScheduledJob runsWhile(BooleanSupplier mayRun) {
         condition = Objects.requireNonNull(mayRun, "runsWhile");
+        // The Spring starter passes its initialDelay in this way, so that the delay needs no place in the API.
+        initialDelay = mayRun instanceof Delayed delayed
+                ? Duration.between(createdAt, clock.now()).plusNanos(delayed.getDelay(TimeUnit.NANOSECONDS))
+                : Duration.ZERO;
         return this;
     }
 
@@ -452,6 +463,7 @@ public final class ScheduledJob {
                     lock.heartbeatTimeoutMillis(),
                     rows.hasFormerName(),
                     waitsUntilLate);
+            kernel.setInitialDelay(initialDelay);
             kernel.beginPoll(settings, now);
             reports.setElection(election);
             for (Step step;
@@ -500,7 +512,9 @@ public final class ScheduledJob {
                 return SlotKernel.NO_TOKEN;
             }
             Optional<Lead> lead = election.lead();
-            lead.ifPresentOrElse(any -> overdue.reset(), () -> overdue.update(now, this::onReadAsFollower));
+            lead.ifPresentOrElse(
+                    any -> overdue.reset(),
+                    () -> overdue.update(now, initialDelay, knowsLeader(), this::onReadAsFollower));
             if (lead.isEmpty() || !tryHoldElection(lead.get())) {
                 return SlotKernel.NO_TOKEN;
             }
@@ -512,6 +526,11 @@ public final class ScheduledJob {
             lastToken = token;
             hasSeenRow = true;
             return token;
+        }
+
+        private boolean knowsLeader() {
+            Leadership known = election.leadership(); // null if the election is a mock
+            return known == null || known.leader().isPresent();
         }
 
         private void onReadAsFollower(@Nullable Run last) {

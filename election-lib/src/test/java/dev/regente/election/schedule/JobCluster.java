@@ -110,7 +110,8 @@ final class JobCluster {
             jobs.get(id)
                     .runDue(new LeadOnly(
                             () -> id == leader ? Optional.of(Lead.of(token, () -> true)) : Optional.empty(),
-                            Optional.of(clockAhead)));
+                            Optional.of(clockAhead),
+                            leader != 0));
             // the interrupt stands for the end of a process, and must not stay set on this thread
             Thread.interrupted();
         }

@@ -4,14 +4,17 @@ import dev.regente.election.Election;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Leadership;
+import dev.regente.election.kernel.NodeId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A stub election that supports only {@code lead}, {@code isLeader} and {@code clockOffset}. */
-public record LeadOnly(Supplier<Optional<Lead>> answer, Optional<Duration> clockOffset) implements LeaderElection {
+/** A stub election that supports only {@code lead}, {@code isLeader}, {@code clockOffset}, and whether a leader is known. */
+public record LeadOnly(Supplier<Optional<Lead>> answer, Optional<Duration> clockOffset, boolean knowsLeader)
+        implements LeaderElection {
     public LeadOnly(Supplier<Optional<Lead>> answer) {
-        this(answer, Optional.empty());
+        this(answer, Optional.empty(), true);
     }
 
     @Override
@@ -26,7 +29,8 @@ public record LeadOnly(Supplier<Optional<Lead>> answer, Optional<Duration> clock
 
     @Override
     public Leadership leadership() {
-        throw new AssertionError("asked who leads");
+        return new Leadership(
+                Optional.of(NodeId.of(1)).filter(any -> knowsLeader), 1, isLeader(), false, Instant.EPOCH);
     }
 
     @Override

@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
@@ -183,13 +182,12 @@ public final class JobFactory {
                             + " wait for it. Remove @Async: the scheduler has threads of its own",
                     method.name());
         }
-        long created = System.nanoTime();
-        long delay = TimeUnit.NANOSECONDS.convert(schedule.initialDelay());
         JobGroup group = method.group();
+        RunCondition mayRun = new RunCondition(group, schedule.initialDelay());
         // A new job dates from its first poll, and the scheduler may be late with that. This poll runs nothing.
         job.runsWhile(() -> false).runDue(groups.mainGroup().election());
         job.awaitedElsewhere();
-        job.runsWhile(() -> !group.runningWork().isPaused() && System.nanoTime() - created >= delay);
+        job.runsWhile(mayRun);
         if (group != groups.mainGroup()) {
             job.takesOverWhenLate();
         }
