@@ -32,6 +32,7 @@ final class LocalElection {
 
     LocalElection(String name, ElectionConfig config, Callbacks callbacks, List<Attachment<?>> attachments) {
         callbacks.checkSupportedAtSafetyLevel(config.safety());
+        callbacks.warnIfJobStopTimeoutIsOverridden();
         this.name = name;
         this.configured = config;
         this.attachments = attachments;

@@ -4,6 +4,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.runtime.CapturedLog;
 import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node waits for a running job before it leaves the election. The clock of that wait moves only when the test says so. */
@@ -190,6 +192,33 @@ class JobShutdownIT {
             return closed.isDone();
         });
         assertThat(run).isNotDone();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT1S, PT10M, 1", "PT10M, PT0S, 1", "PT1S, PT30S, 1", "PT1S, PT1S, 0", "PT1S, , 0", ", PT10M, 0"})
+    void overriddenJobStopTimeoutIsWarnedOfOnce(Duration limit, Duration timeout, int count) throws Exception {
+        ElectionBuilder builder =
+                limit == null ? builder().whileLeader(lead -> {}) : builder().whileLeader(lead -> {}, limit);
+        try (CapturedLog log = new CapturedLog(Callbacks.class, "LOG")) {
+            start(timeout == null ? builder : builder.jobStopTimeout(timeout));
+            assertThat(log.lines)
+                    .hasSize(count)
+                    .allMatch(line -> line.startsWith("warn: a shutdown waits " + limit.toMillis() + " ms")
+                            && line.contains("jobStopTimeout, which is " + timeout.toMillis() + " ms"));
+        }
+    }
+
+    @Test
+    void namedElectionWarnsOfAnOverriddenJobStopTimeout() throws Exception {
+        ElectionNode many = builder().buildNode().start();
+        node = many;
+        try (CapturedLog log = new CapturedLog(Callbacks.class, "LOG")) {
+            many.election("duty")
+                    .jobStopTimeout(Duration.ofMinutes(10))
+                    .whileLeader(lead -> {}, Duration.ofSeconds(1))
+                    .open();
+            assertThat(log.lines).singleElement().asString().contains("overrides jobStopTimeout");
+        }
     }
 
     @Test
