@@ -386,8 +386,9 @@ final class LeaderLog {
             long since =
                     leaderless.stream().mapToLong(leaderlessSince::get).min().orElse(now);
             // During the first minute, missing peers are logged only at INFO, because the nodes of a cluster are seldom
-            // all started within ten seconds.
-            boolean waitsForPeers = now - since < MINUTE && countReachable(links) < roster.quorum();
+            // all started within ten seconds. A quorum is not enough, because new nodes may wait for all voters.
+            boolean waitsForPeers = now - since < MINUTE
+                    && countReachable(links) < roster.voters().size();
             // A Kubernetes Lease object that never existed cannot be told from one that was deleted while in use. So it
             // is normal that the first leader waits for a whole lease duration.
             boolean waitsForLease = leaderless.stream().allMatch(view::waitsForUnknownHolder);

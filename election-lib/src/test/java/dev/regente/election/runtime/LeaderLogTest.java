@@ -252,6 +252,17 @@ class LeaderLogTest {
         assertThat(lines).singleElement().asString().startsWith("WARN Node 1 has had no leader for 10 s");
     }
 
+    @ParameterizedTest
+    @CsvSource({"connection refused, INFO", "connected, WARN"})
+    void startingNodeWaitsOneMinuteForTheLastPeerToo(String link, String level) {
+        links.put(N3, link);
+        log.onElectionOpened("", now);
+        advanceSeconds(70);
+        assertLogged(
+                level + " Node 1 has had no leader for 10 s: no node has been elected yet.",
+                "WARN Node 1 has had no leader for 70 s: no node has been elected yet.");
+    }
+
     @Test
     void waitForAnUnknownHolderIsAWarningOnlyAfterALeaderWasKnown() {
         waitsForUnknownHolder = true;
