@@ -32,6 +32,11 @@
     </dependency>
     <dependency>
       <groupId>dev.regente</groupId>
+      <artifactId>election-kubernetes</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.regente</groupId>
       <artifactId>test-support</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -50,6 +55,10 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-jdbc-test</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

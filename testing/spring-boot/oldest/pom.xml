@@ -35,6 +35,11 @@
     </dependency>
     <dependency>
       <groupId>dev.regente</groupId>
+      <artifactId>election-kubernetes</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.regente</groupId>
       <artifactId>test-support</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -94,6 +99,8 @@
             <!-- They need Kafka's share consumers. -->
             <testExclude>**/KafkaShareListenerIT.java</testExclude>
             <testExclude>**/RequeuingWarningsIT.java</testExclude>
+            <!-- Spring Boot 3 has @JdbcTest in another package. -->
+            <testExclude>**/JdbcSliceIT.java</testExclude>
           </testExcludes>
         </configuration>
       </plugin>

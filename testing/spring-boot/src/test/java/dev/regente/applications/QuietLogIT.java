@@ -3,42 +3,96 @@ package dev.regente.applications;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
+import dev.regente.election.Election;
+import dev.regente.election.spring.ElectionCustomizer;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.support.KubeApiServer;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.logging.Logger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.Scheduled;
 
-/** Tests that the normal operation of an application logs no warning, because nobody has to act on it. */
+/** Tests that no logger warns during the normal operation of a web application, because nobody has to act on it. */
 @Isolated("it listens to the root logger, which would also get the warnings of other tests' applications")
 class QuietLogIT {
-    private static final List<Class<?>> BEANS = List.of(WholeApplicationIT.Jobs.class, PriceFeed.class);
+    private static final List<Class<?>> BEANS = List.of(WholeApplicationIT.Jobs.class, PriceFeed.class, Delayed.class, TaskWithLimit.class);
     private static final String NO_LISTENERS = "regente.listeners=";
+    private static final String DEFAULT_STOP_TIMEOUT = "regente.stop-timeout=";
+    private static final long DELAY_MILLIS = 5_000;
 
-    private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-    private final Level levelBefore = root.getLevel();
-    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    /** What a starved machine causes at any time. */
+    private static final List<String> STARVATION = List.of(
+            "may fail to become or stay the leader",
+            "has had no leader for",
+            "has been unavailable for",
+            "a callback is stuck",
+            "its eligibility check has not answered within",
+            "is still running after",
+            "has been running for",
+            "Thread starvation or clock leap detected");
 
-    private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+    /** What it causes only once there has been a leader. Before that, this is a false alarm. */
+    private static final String LATE_SCHEDULER = "scheduler may be busy";
+
+    private static final Pattern DROPPED = Pattern.compile(": (\\S+): .* did not happen and are dropped, from (\\S+) ");
+
+    private final Warnings warnings = new Warnings();
+
+    @TempDir
+    Path directory;
+
+    static class Delayed implements SmartInitializingSingleton {
+        private final AtomicInteger runs = new AtomicInteger();
+        private volatile Instant created;
+
+        /** Spring calls this just before it calls the starter, which then creates the job. */
         @Override
-        protected void append(ILoggingEvent event) {
-            // Spring's context warns of beans that a post-processor has caused to be created too early.
-            boolean isRelevant = event.getLoggerName().matches("(dev\\.regente|org\\.springframework\\.context)\\..*");
-            // A stalled machine makes jobs miss a run, and the warning about that is justified.
-            boolean isDueToStall = event.getFormattedMessage().contains("did not happen and are dropped");
-            if (isRelevant && !isDueToStall && event.getLevel().isGreaterOrEqual(Level.WARN)) {
-                warnings.add(event.getFormattedMessage());
-            }
+        public void afterSingletonsInstantiated() {
+            created = Instant.now();
         }
-    };
+
+        @Scheduled(fixedRate = 1_000, initialDelay = DELAY_MILLIS)
+        @LeaderOnly(name = "delayed")
+        public void run() {
+            runs.incrementAndGet();
+        }
+
+        public Instant earliestEnd() {
+            return created.plusMillis(DELAY_MILLIS);
+        }
+
+        public boolean hasRun() {
+            return runs.get() > 0;
+        }
+    }
+
+    static class TaskWithLimit {
+        @Bean
+        ElectionCustomizer task() {
+            return builder -> builder.whileLeader(lead -> {}, Duration.ofMinutes(10));
+        }
+    }
 
     private static final class NoBroker implements Broker {
         @Override
@@ -53,40 +107,133 @@ class QuietLogIT {
         public void send(String queue, String... messages) {}
     }
 
-    @BeforeEach
-    void captureWarnings() {
-        appender.start();
-        root.addAppender(appender);
-        root.setLevel(Level.WARN);
-    }
-
     @AfterEach
     void restoreLog() {
-        root.setLevel(levelBefore);
-        root.detachAppender(appender);
+        warnings.close();
     }
 
     @Test
-    void firstStartTransferAndShutdownLogNoWarning() throws Exception {
-        try (Instances instances = new Instances(new NoBroker())) {
-            var a = instances.startLeader("a", BEANS, NO_LISTENERS);
-            awaitWork(a, "a", "report", "bill", "poll", "mail");
-            var b = instances.start("b", BEANS, NO_LISTENERS);
-            instances.transfer(a, b);
-            awaitWork(b, "b", "report", "bill", "poll");
-            b.close();
-            awaitWork(a, "a", "report", "bill", "poll", "mail");
-        }
-        assertThat(warnings).isEmpty();
+    void databaseElectsQuietly() throws Exception {
+        checkLifeCycle(2, node -> List.of());
     }
 
-    /** Waits until the component runs on this instance, and each of these jobs has run there once more. */
-    private static void awaitWork(ConfigurableApplicationContext context, String instance, String... jobs) {
-        await("the component runs on " + instance, context.getBean(PriceFeed.class)::isRunning);
-        JdbcTemplate database = context.getBean(JdbcTemplate.class);
+    @Test
+    void majorityElectsQuietly() throws Exception {
+        List<String> addresses = new ArrayList<>();
+        while (addresses.size() < 3) {
+            String address = "127.0.0.1:" + Processes.freePort();
+            if (!addresses.contains(address)) {
+                addresses.add(address);
+            }
+        }
+        checkLifeCycle(
+                3,
+                node -> List.of(
+                        "regente.database=false",
+                        "regente.peers=1=%s,2=%s,3=%s".formatted(addresses.toArray()),
+                        "regente.node=" + node,
+                        "regente.bind=" + addresses.get(node - 1),
+                        "regente.data=" + directory.resolve("node" + node)));
+    }
+
+    /** The first leader waits for a whole lease, during which runs become overdue. */
+    @Test
+    void kubernetesElectsQuietly() throws Exception {
+        try (KubeApiServer server = KubeApiServer.start(directory)) {
+            Path key = Files.writeString(Files.createTempFile(directory, "cluster", ".key"), "first " + HexFormat.of().formatHex(SecureRandom.getSeed(32)));
+            checkLifeCycle(
+                    2,
+                    node -> List.of(
+                            "regente.database=false",
+                            "regente.kubernetes=true",
+                            "regente.lease=1m",
+                            "regente.key=" + key,
+                            "KUBECONFIG=" + server.directory().resolve("kubeconfig")));
+        }
+    }
+
+    @Test
+    void warningsOfOtherLibrariesAreSeen() throws Exception {
+        try (Instances instances = new Instances(new NoBroker())) {
+            MeterRegistry registry = instances.start("a", List.of(), NO_LISTENERS).getBean(MeterRegistry.class);
+            Gauge.builder("own", () -> 1).register(registry);
+            Gauge.builder("own", () -> 2).register(registry);
+            Logger.getLogger("tomcat").warning("a problem");
+        }
+        List<String> lines = warnings.drain();
+        assertThat(lines).contains("tomcat: a problem");
+        // The Micrometer of the oldest Spring Boot does not warn of duplicates.
+        assertThat(lines.stream().anyMatch(line -> line.contains("already registered") && line.contains("'own'")))
+                .isEqualTo(!SpringBootVersion.getVersion().startsWith("3.0."));
+    }
+
+    /** Starts the instances for the first time, transfers the leadership, and stops each leader in turn. */
+    private void checkLifeCycle(int size, IntFunction<List<String>> settings) throws Exception {
+        List<String> beforeLeader;
+        Instant delayEnd;
+        try (Instances instances = new Instances(new NoBroker())) {
+            List<ConfigurableApplicationContext> nodes = new ArrayList<>();
+            for (int node = 1; node <= size; node++) {
+                List<String> properties = new ArrayList<>(List.of(WholeApplicationIT.PROPERTIES));
+                properties.addAll(List.of(NO_LISTENERS, DEFAULT_STOP_TIMEOUT));
+                // Without Spring Security, the exposed endpoint "election" deserves its warning.
+                properties.add("management.endpoints.web.exposure.include=health,metrics");
+                properties.addAll(settings.apply(node));
+                List<Class<?>> beans = new ArrayList<>(BEANS);
+                if (!properties.contains("regente.kubernetes=true")) {
+                    beans.add(WholeApplicationIT.Billing.class);
+                }
+                nodes.add(instances.start("n" + node, beans, properties.toArray(String[]::new)));
+            }
+            delayEnd = nodes.get(0).getBean(Delayed.class).earliestEnd();
+            var first = awaitLeader(nodes);
+            beforeLeader = warnings.drain();
+            assertThat(beforeLeader).noneMatch(line -> line.matches(".*no leader for 10 s: .*has not connected yet.*"));
+            awaitWork(first);
+            await("all have their votes", () -> nodes.stream()
+                    .allMatch(node -> node.getBean(Election.class).whyMute().isEmpty()));
+            var second = nodes.get((nodes.indexOf(first) + 1) % size);
+            instances.transfer(first, second);
+            awaitWork(second);
+            second.close();
+            nodes.remove(second);
+            awaitWork(awaitLeader(nodes));
+        }
+        List<String> unexpected = new ArrayList<>(warnings.drain());
+        int count = beforeLeader.size() + unexpected.size();
+        unexpected.removeIf(line -> line.contains(LATE_SCHEDULER));
+        unexpected.addAll(beforeLeader);
+        unexpected.removeIf(line -> STARVATION.stream().anyMatch(line::contains) || isTrulyMissedRun(line, delayEnd));
+        assertThat(unexpected).isEmpty();
+        System.out.println("QuietLogIT: " + count + " warning(s) excused");
+    }
+
+    /** A job that is due each second misses runs whenever no leader is free for two seconds, but none in its delay. */
+    private static boolean isTrulyMissedRun(String line, Instant delayEnd) {
+        Matcher dropped = DROPPED.matcher(line);
+        return dropped.find()
+                && !(dropped.group(1).equals("delayed")
+                        && Instant.parse(dropped.group(2)).isBefore(delayEnd));
+    }
+
+    private static ConfigurableApplicationContext awaitLeader(List<ConfigurableApplicationContext> nodes) {
+        await("an instance leads", () -> nodes.stream().anyMatch(Instances::leads));
+        return nodes.stream().filter(Instances::leads).findAny().orElseThrow();
+    }
+
+    /** Waits until the component runs on this instance, and each job has run once more. */
+    private static void awaitWork(ConfigurableApplicationContext leader) {
+        String instance = leader.getEnvironment().getProperty("instance");
+        await("the component runs on " + instance, leader.getBean(PriceFeed.class)::isRunning);
+        await("the delayed job runs on " + instance, leader.getBean(Delayed.class)::hasRun);
+        JdbcTemplate database = leader.getBean(JdbcTemplate.class);
         database.update("DELETE FROM runs");
+        List<String> jobs = leader.getBeanNamesForType(WholeApplicationIT.Billing.class).length == 0
+                ? List.of("report", "poll", "mail")
+                : List.of("report", "poll", "mail", "bill");
+        // The job "mail" has a leader of its own.
         await("the jobs run on " + instance, () -> database.queryForList(
-                        "SELECT job FROM runs WHERE instance = ?", String.class, instance)
-                .containsAll(List.of(jobs)));
+                        "SELECT job FROM runs WHERE instance = ? OR job = 'mail'", String.class, instance)
+                .containsAll(jobs));
     }
 }

@@ -28,8 +28,8 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Two instances of a web application that uses all parts of the starter, as the manual describes them. */
 class WholeApplicationIT {
-    private static final List<Class<?>> BEANS = List.of(Jobs.class, PriceFeed.class, KafkaListenerIT.Orders.class);
-    private static final String[] PROPERTIES = {
+    private static final List<Class<?>> BEANS = List.of(Jobs.class, Billing.class, PriceFeed.class, KafkaListenerIT.Orders.class);
+    static final String[] PROPERTIES = {
         "spring.main.web-application-type=servlet",
         "server.address=127.0.0.1",
         "server.port=0",
@@ -55,7 +55,7 @@ class WholeApplicationIT {
                     "CREATE TABLE IF NOT EXISTS runs (job VARCHAR, instance VARCHAR, slot VARCHAR, token BIGINT)");
         }
 
-        private void note(String job) {
+        public void note(String job) {
             String slot = CurrentSlot.get().map(Object::toString).orElse(null);
             database.update(
                     "INSERT INTO runs VALUES (?, ?, ?, ?)",
@@ -69,12 +69,6 @@ class WholeApplicationIT {
         @LeaderOnly(name = "report")
         public void report() {
             note("report");
-        }
-
-        @Scheduled(cron = "* * * * * *")
-        @LeaderOnly(exactlyOnce = true)
-        public void bill() {
-            note("bill");
         }
 
         @Scheduled(fixedDelay = 200)
@@ -95,6 +89,21 @@ class WholeApplicationIT {
         @LeaderOnly(name = "rare")
         public void rare() {
             note("rare");
+        }
+    }
+
+    /** A bean of its own, because Kubernetes cannot record an exactly-once job. */
+    static class Billing {
+        private final Jobs jobs;
+
+        Billing(Jobs jobs) {
+            this.jobs = jobs;
+        }
+
+        @Scheduled(cron = "* * * * * *")
+        @LeaderOnly(exactlyOnce = true)
+        public void bill() {
+            jobs.note("bill");
         }
     }
 
