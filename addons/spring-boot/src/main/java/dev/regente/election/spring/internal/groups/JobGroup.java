@@ -28,6 +28,8 @@ public final class JobGroup implements PausableWork {
     private final Duration stopTimeout;
     private final RunningWork work = new RunningWork();
     private volatile boolean isUsed;
+    /** Kept because the scheduler of Spring 6.0 still runs while beans are destroyed, when no bean may be looked up. */
+    private volatile @Nullable LeaderElection connected;
 
     public JobGroup(Supplier<@Nullable LeaderElection> election, Duration stopTimeout) {
         this.election = election;
@@ -37,7 +39,7 @@ public final class JobGroup implements PausableWork {
     /** Returns the group's election, or null while this node takes no part in it. */
     @Nullable
     public LeaderElection election() {
-        return election.get();
+        return connected != null ? connected : election.get();
     }
 
     public boolean isLeader() {
@@ -60,6 +62,7 @@ public final class JobGroup implements PausableWork {
 
     /** Makes the election wait for this group's work before it gives up the leadership. */
     public void connectToElection() {
+        connected = election.get();
         // config() returns null if the election is a mock.
         if (election() instanceof Election real
                 && real.config() != null

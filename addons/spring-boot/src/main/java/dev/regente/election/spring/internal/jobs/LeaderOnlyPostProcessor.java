@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,8 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
 
     @SuppressWarnings("serial") // beans like this one are never serialized
     private final ObjectProvider<LeaderOnlyJobs> jobs;
+    /** Kept because the scheduler of Spring 6.0 still runs while beans are destroyed, when no bean may be looked up. */
+    private volatile @Nullable LeaderOnlyJobs foundJobs;
 
     @SuppressWarnings("serial")
     private final ConfigurableBeanFactory beans;
@@ -53,10 +56,10 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
     private final Map<Object, Object> scheduled = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /** The advice that intercepts {@link LeaderOnly} methods. */
-    record LeaderOnlyInterceptor(ObjectProvider<LeaderOnlyJobs> jobs) implements MethodInterceptor {
+    record LeaderOnlyInterceptor(Supplier<LeaderOnlyJobs> jobs) implements MethodInterceptor {
         @Override
         public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-            return jobs.getObject().handleCall(invocation);
+            return jobs.get().handleCall(invocation);
         }
     }
 
@@ -77,7 +80,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
                         return annotated.matches(method, type) && !isBeanMethod(method);
                     }
                 },
-                new LeaderOnlyInterceptor(jobs));
+                new LeaderOnlyInterceptor(this::findJobs));
         setBeforeExistingAdvisors(true);
         // Proxy the class itself, because scheduled methods need not be declared in an interface.
         setProxyTargetClass(true);
@@ -108,7 +111,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
             if (!withSchedule.isEmpty()) {
                 scheduled.put(called, proxy);
             }
-            jobs.getObject().addMethods(withSchedule);
+            findJobs().addMethods(withSchedule);
         }
         return proxy;
     }
@@ -156,7 +159,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
         if (proxy == null) {
             return;
         }
-        LeaderOnlyJobs all = jobs.getObject();
+        LeaderOnlyJobs all = findJobs();
         if (all.isRunning() && beans instanceof AbstractBeanFactory factory) {
             // Cancel the bean's scheduled tasks here. Spring has registered them under the proxy, so it does not find
             // them when it destroys the bean behind the proxy.
@@ -194,5 +197,12 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
     @Override
     public boolean requiresDestruction(Object bean) {
         return scheduled.containsKey(bean);
+    }
+
+    private LeaderOnlyJobs findJobs() {
+        if (foundJobs == null) {
+            foundJobs = jobs.getObject();
+        }
+        return foundJobs;
     }
 }
