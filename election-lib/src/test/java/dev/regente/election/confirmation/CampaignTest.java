@@ -67,8 +67,8 @@ class CampaignTest {
         node.receive(2, new VoteRefused(1, 1, 6, null, 0));
         assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).containsExactly(1);
         node.receive(1, new VoteRefused(1, 1, 1, null, 0));
-        assertThat(node.effects.timers()).containsExactly(entry(RoleChanges.RETRY, 125L));
-        assertThat(preVoteAgain(node.fire(RoleChanges.RETRY))).isEqualTo(7);
+        assertThat(node.effects.timers()).containsExactly(entry(BackOff.RETRY, 125L));
+        assertThat(preVoteAgain(node.fire(BackOff.RETRY))).isEqualTo(7);
     }
 
     @Test
@@ -76,7 +76,7 @@ class CampaignTest {
         node.campaign(1);
         node.on(new Event.LinkDown<>(N2));
         node.receive(1, new VoteRefused(1, 1, 1, null, 0));
-        assertThat(node.effects.timers()).containsOnlyKeys(RoleChanges.RETRY);
+        assertThat(node.effects.timers()).containsOnlyKeys(BackOff.RETRY);
     }
 
     @Test
@@ -90,7 +90,7 @@ class CampaignTest {
         node.receive(1, new VoteRefused(1, 1, 0, N2, 60_000 * MILLI));
         assertThat(node.effects.timers().get(Candidate.DEADLINE)).isBetween(500L, 1_500L);
         node.fire(Candidate.DEADLINE);
-        assertThat(node.effects.timers()).containsOnlyKeys(RoleChanges.RETRY);
+        assertThat(node.effects.timers()).containsOnlyKeys(BackOff.RETRY);
     }
 
     @Test
@@ -99,7 +99,7 @@ class CampaignTest {
         node.receive(1, new HeartbeatNack(1, 1, 0, 30 * MILLI));
         assertThat(node.effects.timers()).containsOnly(entry(Leader.HEARTBEAT, 30L), entry(Candidate.DEADLINE, 1_000L));
         node.fire(Candidate.DEADLINE);
-        assertThat(node.effects.timers()).containsOnlyKeys(RoleChanges.RETRY);
+        assertThat(node.effects.timers()).containsOnlyKeys(BackOff.RETRY);
         node.acknowledge(1, 1);
         assertThat(node.isLeader()).isFalse();
     }
@@ -115,14 +115,14 @@ class CampaignTest {
         assertThat(node.effects.timers()).containsKey(Leader.HEARTBEAT);
         node.receive(2, new HeartbeatNack(1, 1, 1, 0));
         assertThat(node.isLeader()).isFalse();
-        assertThat(node.effects.timers()).containsOnlyKeys(isActive ? Follower.LEADER_SILENT : RoleChanges.RETRY);
+        assertThat(node.effects.timers()).containsOnlyKeys(isActive ? Follower.LEADER_SILENT : BackOff.RETRY);
     }
 
     @Test
     void candidateThatVotesForARivalBacksOff() {
         node.campaign(1);
         assertThat(node.votes(2)).isTrue();
-        assertThat(node.effects.timers()).containsOnlyKeys(RoleChanges.RETRY);
+        assertThat(node.effects.timers()).containsOnlyKeys(BackOff.RETRY);
     }
 
     @ParameterizedTest
@@ -155,7 +155,7 @@ class CampaignTest {
         node.fire(Candidate.DEADLINE);
         assertThat(node.on(new Event.LinkUp<>(N2)))
                 .containsExactly(new Sent(2, new Greeting(null, 0, 1, 2, false, false)));
-        assertThat(node.effects.timers()).containsEntry(RoleChanges.RETRY, 0L);
+        assertThat(node.effects.timers()).containsEntry(BackOff.RETRY, 0L);
     }
 
     @Test
@@ -195,8 +195,8 @@ class CampaignTest {
         if (isAnswerLate) {
             node.receive(2, new VoteGranted(1, 1));
         }
-        assertThat(node.votes(preVoteAgain(node.fire(RoleChanges.RETRY)) + 1)).isTrue();
-        assertThat(node.effects.timers()).containsExactly(entry(RoleChanges.RETRY, pauseMillis));
+        assertThat(node.votes(preVoteAgain(node.fire(BackOff.RETRY)) + 1)).isTrue();
+        assertThat(node.effects.timers()).containsExactly(entry(BackOff.RETRY, pauseMillis));
     }
 
     @Test
@@ -204,7 +204,7 @@ class CampaignTest {
         node.campaign(1);
         node.fire(Candidate.DEADLINE);
         node.receive(2, new VoteGranted(1, 1));
-        preVoteAgain(node.fire(RoleChanges.RETRY));
+        preVoteAgain(node.fire(BackOff.RETRY));
         assertThat(node.effects.timers()).containsEntry(Candidate.DEADLINE, 1_500L);
         node.heartbeat(2, 3);
         node.fire(RoleChanges.STABLE);
@@ -285,7 +285,7 @@ class CampaignTest {
         node.receive(2, new VoteRefused(1, 1, 0, N1, 9_000 * MILLI));
         node.fire(Candidate.DEADLINE);
         assertThat(node.reasons).containsExactly("campaign-failed", "backs-off");
-        preVoteAgain(node.fire(RoleChanges.RETRY));
+        preVoteAgain(node.fire(BackOff.RETRY));
         assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).containsExactly(1, 2);
     }
 
@@ -302,11 +302,11 @@ class CampaignTest {
             if (lead == 0) {
                 node.fire(Candidate.DEADLINE);
             }
-            node.fire(RoleChanges.RETRY);
+            node.fire(BackOff.RETRY);
         }
         node.receive(rival, new Vote(node.kernel.termRecord().promisedTerm() + lead, null));
         assertThat(node.reasons.contains("gives-way")).isEqualTo(givesWay);
-        assertThat(node.effects.timers().get(RoleChanges.RETRY)).isEqualTo(givesWay ? 2_000L : null);
+        assertThat(node.effects.timers().get(BackOff.RETRY)).isEqualTo(givesWay ? 2_000L : null);
     }
 
     @Test

@@ -104,17 +104,17 @@ class ShortLeaseTest {
     void unansweredAttemptsOfTheOnlyCandidateDelayNoLaterOne() {
         onlyCandidateReturnsAtOnce();
         node.on(new Event.LinkUp<>(N1));
-        assertThat(receivers(node.fire(RoleChanges.RETRY), PreCheck.class)).containsExactly(1, 2);
+        assertThat(receivers(node.fire(BackOff.RETRY), PreCheck.class)).containsExactly(1, 2);
         node.fire("PRECHECK");
-        long firstBackOff = node.effects.timers().get(RoleChanges.RETRY);
-        node.fire(RoleChanges.RETRY);
+        long firstBackOff = node.effects.timers().get(BackOff.RETRY);
+        node.fire(BackOff.RETRY);
         assertThat(receivers(node.fire(Follower.LEADER_SILENT), PreCheck.class)).containsExactly(1, 2);
 
         // From now on, a link that flaps must not interrupt an attempt.
         node.on(new Event.LinkUp<>(N1));
-        assertThat(node.fire(RoleChanges.RETRY)).isEmpty();
+        assertThat(node.fire(BackOff.RETRY)).isEmpty();
         node.fire("PRECHECK");
-        assertThat(node.effects.timers()).containsEntry(RoleChanges.RETRY, firstBackOff);
+        assertThat(node.effects.timers()).containsEntry(BackOff.RETRY, firstBackOff);
     }
 
     @Test
@@ -122,7 +122,7 @@ class ShortLeaseTest {
         onlyCandidateReturnsAtOnce();
         assertThat(node.effects.timers()).containsKey("PRECHECK");
         node.on(new Event.LinkUp<>(N1));
-        assertThat(node.effects.timers()).containsKey(RoleChanges.RETRY).doesNotContainKey("PRECHECK");
+        assertThat(node.effects.timers()).containsKey(BackOff.RETRY).doesNotContainKey("PRECHECK");
     }
 
     @Test

@@ -1,0 +1,82 @@
+package dev.regente.election.confirmation;
+
+import dev.regente.election.kernel.StateFields;
+import dev.regente.election.protocol.LocalNode;
+
+/**
+ * Schedules this node's next attempt at an election, after a random time whose bound doubles with each failure (rule R11).
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ */
+final class BackOff {
+    static final String RETRY = "RETRY";
+    private static final int MAX_DOUBLINGS = 3;
+
+    /** What an attempt that gets no answer means. */
+    private enum Attempts {
+        /** It runs until its deadline, and lengthens the back-off. */
+        BINDING,
+        /**
+         * It neither holds up the next attempt nor lengthens the back-off, because the fault that has just ended this node's
+         * lease may still last. This state ends after one timeout, or when any node campaigns or leads.
+         */
+        TENTATIVE
+    }
+
+    private final LocalNode node;
+    private Attempts attempts = Attempts.BINDING;
+    /** The number of failed attempts since the last stable leadership. */
+    private int failures;
+
+    BackOff(LocalNode node) {
+        this.node = node;
+    }
+
+    void beginTentativeAttempts() {
+        attempts = Attempts.TENTATIVE;
+    }
+
+    void endTentativeAttempts() {
+        attempts = Attempts.BINDING;
+    }
+
+    boolean areAttemptsTentative() {
+        return attempts == Attempts.TENTATIVE;
+    }
+
+    void retryAfterFailure(String reason) {
+        long longest = longestNanos();
+        failures += areAttemptsTentative() ? 0 : 1;
+        node.explain(ElectionKernel.BACKS_OFF, "reason", reason, "mostMillis", LocalNode.toMillis(longest));
+        node.host().startTimer(RETRY, node.settings().timeoutNanos() / 4, longest);
+    }
+
+    void retryWithinAHeartbeat() {
+        node.host().startTimer(RETRY, 0, node.settings().heartbeatNanos());
+    }
+
+    /** Waits long enough for another candidate to win, even at its second attempt. */
+    void retryAfterRival() {
+        long shortest = longestNanos() + 2 * node.settings().timeoutNanos();
+        node.host().startTimer(RETRY, shortest, shortest + node.settings().timeoutNanos());
+    }
+
+    void cancelRetry() {
+        node.stopTimer(RETRY);
+    }
+
+    void forgetFailures() {
+        failures = 0;
+    }
+
+    private long longestNanos() {
+        return (node.settings().timeoutNanos() / 4) << (1 + Math.min(failures, MAX_DOUBLINGS));
+    }
+
+    /** Saves or restores the state. The names must not change: recorded simulations contain them. */
+    void saveOrRestoreFields(StateFields state) {
+        boolean isTentative = state.optional("justExpired", areAttemptsTentative()) && state.flag("justExpired", true);
+        attempts = isTentative ? Attempts.TENTATIVE : Attempts.BINDING;
+        failures = state.integer("failures", failures);
+    }
+}
