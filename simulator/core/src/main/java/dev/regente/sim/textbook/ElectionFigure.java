@@ -45,6 +45,9 @@ public final class ElectionFigure {
         }
     }
 
+    /** The SVG document of a single round, and the arrows that have a label in it. */
+    record Slide(String svg, List<Arrow> labelled) {}
+
     /**
      * Prepares the figures of a run.
      *
@@ -90,13 +93,17 @@ public final class ElectionFigure {
      * displays the caption separately.
      */
     public String drawSingleRound(Round round) {
+        return drawSlide(round).svg();
+    }
+
+    Slide drawSlide(Round round) {
         SvgWriter drawing = new SvgWriter();
         int width = Math.min(narrowestPanel, MAX_SINGLE_WIDTH);
         // Many long labels fit only without the type of their message, which the legend and the caption give.
         boolean isCrowded = width < narrowestPanel && round.arrows().size() > 2;
-        new RoundPanel(drawing, round, nodes, styles, width, isCrowded, rounds.isRing()).draw();
-        return drawing.toSvg(
-                width, drawLegend(drawing, RoundPanel.HEIGHT + 24, width, 14), captions.formatHeading(round));
+        List<Arrow> labelled = new RoundPanel(drawing, round, nodes, styles, width, isCrowded, rounds.isRing()).draw();
+        double height = drawLegend(drawing, RoundPanel.HEIGHT + 24, width, 14);
+        return new Slide(drawing.toSvg(width, height, captions.formatHeading(round)), labelled);
     }
 
     /**

@@ -51,7 +51,7 @@ final class RingTrips {
     record Lap(Trip trip, int number) {}
 
     /** A message of a trip; {@code distance} is the number of places from the starter to its sender. */
-    private record Hop(Trip trip, long message, NodeId to, long distance) {}
+    private record Hop(Trip trip, long message, NodeId to, long distance, long sentNanos) {}
 
     private final List<NodeId> ring;
     private final Map<NodeId, Integer> places = new HashMap<>(); // never iterated
@@ -89,6 +89,18 @@ final class RingTrips {
     /** Returns the silent node whose message the last event sent to the next one; null if none is known. */
     NodeId findSkipped() {
         return goesRound && !ofUserKernel ? skipped : null;
+    }
+
+    /** Returns whether a running node still waits for a silent one, and will then send its message to the next. */
+    boolean willSkip(Occurrence event, World world, long timeoutNanos) {
+        NodeId restarted = event.kind() == Occurrence.Kind.STARTED ? event.node() : null;
+        return goesRound
+                && !ofUserKernel
+                && ring.stream()
+                        .filter(node -> world.isUp(node) && !node.equals(restarted))
+                        .flatMap(node -> underWayBySender.getOrDefault(node, List.of()).stream())
+                        .anyMatch(
+                                hop -> hop.sentNanos() < world.now() && world.now() <= hop.sentNanos() + timeoutNanos);
     }
 
     /** Follows the messages of an event; {@code sent} are those that textbooks count. */
@@ -157,13 +169,17 @@ final class RingTrips {
                         && hop.trip().type.equals(sent.type()));
         if (silent != null) {
             skipped = skipped == null ? silent.to() : skipped;
-            return new Hop(silent.trip(), sent.number(), sent.to(), silent.distance());
+            return new Hop(silent.trip(), sent.number(), sent.to(), silent.distance(), event.atNanos());
         }
         goesRound &= !skipsRunningNode(node, sent.to(), world);
         return arrived != null && arrived.trip().type.equals(sent.type())
                 ? new Hop(
-                        arrived.trip(), sent.number(), sent.to(), arrived.distance() + countPlaces(event.from(), node))
-                : new Hop(new Trip(sent.type(), node), sent.number(), sent.to(), 0);
+                        arrived.trip(),
+                        sent.number(),
+                        sent.to(),
+                        arrived.distance() + countPlaces(event.from(), node),
+                        event.atNanos())
+                : new Hop(new Trip(sent.type(), node), sent.number(), sent.to(), 0, event.atNanos());
     }
 
     private void noteProgress(Hop hop, RingMessage known) {

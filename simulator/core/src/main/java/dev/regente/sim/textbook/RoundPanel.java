@@ -95,7 +95,8 @@ final class RoundPanel {
         nodeRadius = nodes.size() > 8 ? 19 : 22;
     }
 
-    void draw() {
+    /** Draws the panel, and returns the arrows that got a label. */
+    List<Arrow> draw() {
         if (isRing) {
             drawing.drawCircle(centre, radius, "none", "#c9cdd2", 1.2);
         }
@@ -136,6 +137,7 @@ final class RoundPanel {
                 labelled.add(arrow);
             }
         }
+        return labelled;
     }
 
     private boolean goesToSuccessor(Arrow arrow) {

@@ -1,5 +1,7 @@
 package dev.regente.sim.textbook;
 
+import dev.regente.sim.textbook.Round.Action;
+import dev.regente.sim.textbook.Round.Arrow;
 import dev.regente.sim.textbook.Round.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,10 +14,20 @@ import java.util.Set;
 record SlideCaptions(RoundCaptions captions, ElectionRounds rounds) {
     private static final int SHORTEST_RANGE = 4;
 
-    List<String> describeRound(Round round) {
-        return StepGroups.group(round.steps(), true, this::summarize).stream()
+    /** A message whose content is on none of the {@code labelled} arrows keeps its own sentence, which has the content. */
+    List<String> describeRound(Round round, List<Arrow> labelled) {
+        return StepGroups.group(round.steps(), true, step -> lacksLabel(step, labelled) ? null : summarize(step))
+                .stream()
                 .map(this::formatSentence)
                 .toList();
+    }
+
+    private static boolean lacksLabel(Step step, List<Arrow> labelled) {
+        return step.action() == Action.SENDS
+                && step.what().contains(" ")
+                && labelled.stream()
+                        .noneMatch(arrow -> arrow.from() == step.node()
+                                && step.what().equals(arrow.label().toString()));
     }
 
     List<String> describeWaits(Round round) {
@@ -46,8 +58,8 @@ record SlideCaptions(RoundCaptions captions, ElectionRounds rounds) {
         if (!List.of("", "ELECTION", "OK", "COORDINATOR", "ELECTED").contains(type)) {
             return null;
         }
-        boolean isRing = !rounds.laps().isEmpty();
-        boolean isKnown = isRing || isAboutAllHigherNodes(step);
+        boolean isRing = rounds.isRing();
+        boolean isKnown = isRing ? isAboutSuccessor(step) : isAboutAllHigherNodes(step);
         String to = isRing
                 ? captions.localize(" to the next node", " ao nó seguinte")
                 : captions.localize(" to all [higher|smaller] nodes", " a todos os nós [maiores|menores]");
@@ -91,6 +103,12 @@ record SlideCaptions(RoundCaptions captions, ElectionRounds rounds) {
                         "o seu identificador é [maior|menor] que o recebido");
             default -> captions.localize(reason.english, reason.portuguese);
         };
+    }
+
+    private boolean isAboutSuccessor(Step step) {
+        List<Integer> ring = List.copyOf(rounds.start().nodes().keySet());
+        int successor = ring.get((ring.indexOf(step.node()) + 1) % ring.size());
+        return step.others().equals(List.of(successor));
     }
 
     private boolean isAboutAllHigherNodes(Step step) {

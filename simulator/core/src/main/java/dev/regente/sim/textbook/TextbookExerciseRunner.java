@@ -63,12 +63,13 @@ public final class TextbookExerciseRunner {
                 .with("laps", rounds.laps().size());
         for (Round round : all) {
             round.arrows().forEach(arrow -> sent.merge(arrow.label().type(), 1L, Long::sum));
+            ElectionFigure.Slide slide = figure.drawSlide(round);
             result.add(
                     "rounds",
                     new JsonLine()
                             .with("at", round.atNanos())
                             .with("heading", captions.formatHeading(round))
-                            .withWholeText("caption", String.join("\n", slides.describeRound(round)))
+                            .withWholeText("caption", String.join("\n", slides.describeRound(round, slide.labelled())))
                             .withWholeText("waits", String.join("\n", slides.describeWaits(round)))
                             .with("rules", listRulesInUse(round))
                             .withWholeText("count", captions.describeMessageCounts(sent))
@@ -77,7 +78,7 @@ public final class TextbookExerciseRunner {
                                     round.nodes().keySet().stream()
                                             .filter(node -> round.nodes().get(node) == Round.Status.DOWN)
                                             .toList())
-                            .withWholeText("panel", figure.drawSingleRound(round)));
+                            .withWholeText("panel", slide.svg()));
         }
         return result.withWholeText("answer", String.join("\n", captions.describeResult(rounds.answer())))
                 .toString();

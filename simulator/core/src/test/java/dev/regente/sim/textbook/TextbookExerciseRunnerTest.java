@@ -46,6 +46,8 @@ class TextbookExerciseRunnerTest {
             bully, nodes: 3, starters: [3], settings: { form: coulouris }             | {at: 9ms, crash: 3}, {at: 20ms, elect: 2} | 2 | 3 | 3 | 1 1
             bully, nodes: 4, down: [4], starters: [2]                                 | {at: 20ms, restart: 4}   | 4  | 9  | 7  | 4 1
             bully, nodes: 3, initial-leader: 3                                        | {at: 5ms, crash: 3}, {at: 9ms, elect: 1} | 2 | 5 | 3 | 4
+            bully, nodes: 5, down: [3, 5], starters: [2]                              | {at: 100ms, restart: 5}  | 5  | 12 | 7  | 4 1
+            bully, nodes: 3, down: [3], starters: [2]                                 | {at: 2500us, crash: 2}, {at: 90ms, restart: 3} | 3 | 4 | 2 | 3 1
             ring, ids: [3,6,5,0,1,4], down: [6], starters: [3]                        |                          | 5  | 12 | 10 | 14
             ring, nodes: 3, down: [3], starters: [1]                                  | {at: 20ms, restart: 3}   | 3  | 12 | 10 | 8 6
             ring, nodes: 3, starters: [1]                                             | {at: 9ms, crash: 2, for: 9ms} | 3 | 12 | 12 | 6 6
@@ -118,16 +120,21 @@ class TextbookExerciseRunnerTest {
             bully, nodes: 10, down: [5, 10], starters: [2]  | 3 | en | 4 and 6 to 9 answer OK, because they are higher than the senders.
             bully, nodes: 4, down: [1], starters: [4], wins: smallest | 2 | en | 2 and 3 each send ELECTION to all smaller nodes, because they hold their own election.
             ring, nodes: 6, starters: [1, 3, 5]             | 1 | en | 1, 3 and 5 each send ELECTION to the next node.
+            ring, nodes: 6, down: [3, 6], starters: [2, 5]  | 2 | en | 5 sends ELECTION [5] to 1, because it skips a node that does not answer.
+            ring, ids: [0,1,2,3,4,5,6,7], down: [7], starters: [2, 5] | 9 | en | each send ELECTION to the next node, because each node adds its id and passes the list on.
             ring, nodes: 6, starters: [1]                   | 1 | en | 1 sends ELECTION [1] to 2, because 2 is next on the ring.
             chang-roberts, nodes: 6, starters: [1, 3]       | 2 | en | 2 and 4 each send ELECTION to the next node, because their own id is higher than the received one.
             """)
     void pageMergesSentencesThatDifferOnlyInTheirNodes(String cluster, int round, String language, String end) {
         Scenario scenario = scenario(cluster, null);
         ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(scenario);
-        SlideCaptions slides = new SlideCaptions(
-                new RoundCaptions(language.equals("pt"), scenario.cluster().smallestWins()), rounds);
+        RoundCaptions captions =
+                new RoundCaptions(language.equals("pt"), scenario.cluster().smallestWins());
+        Round shown = rounds.all().get(round - 1);
+        List<Round.Arrow> labelled =
+                new ElectionFigure(rounds, captions, List.of()).drawSlide(shown).labelled();
 
-        assertThat(String.join(" ", slides.describeRound(rounds.all().get(round - 1))))
+        assertThat(String.join(" ", new SlideCaptions(captions, rounds).describeRound(shown, labelled)))
                 .endsWith(end);
     }
 
