@@ -3,6 +3,7 @@ package dev.regente.sim.trace;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.recording.JsonLine;
 import dev.regente.election.recording.TraceEventFields;
@@ -133,7 +134,21 @@ public final class RunTraceWriter implements Checker {
                     "voters",
                     scenario.firstVoters().stream().map(NodeId::number).toList());
         }
+        addRoles(head);
         write(head);
+    }
+
+    private void addRoles(JsonLine head) {
+        List<Roster.Member> members = scenario.cluster().ids().stream()
+                .map(scenario.cluster()::member)
+                .toList();
+        members.stream()
+                .filter(member -> member.role() == Roster.Role.WITNESS)
+                .forEach(member -> head.add("witnesses", member.id().number()));
+        if (members.stream().anyMatch(member -> member.priority() != 0)) {
+            head.with(
+                    "priorities", members.stream().map(Roster.Member::priority).toList());
+        }
     }
 
     @Override

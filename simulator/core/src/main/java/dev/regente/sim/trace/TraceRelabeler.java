@@ -15,7 +15,8 @@ public final class TraceRelabeler {
     private static final Pattern FIELD = Pattern.compile(
             "\"([^\"]+)\":(\"(?:[^\"\\\\]++|\\\\.)*+\"|[0-9]+|\\[(?:[0-9,]++|\"(?:[^\"\\\\]++|\\\\.)*+\")*+\\])");
 
-    private static final Set<String> NODE_FIELDS = Set.of("node", "from", "to", "leader", "nodes", "voters", "cuts");
+    private static final Set<String> NODE_FIELDS =
+            Set.of("node", "from", "to", "leader", "nodes", "voters", "witnesses", "cuts");
 
     private TraceRelabeler() {}
 

@@ -36,6 +36,7 @@ public final class PlaygroundPage {
             "trace.js",
             "state-names.js",
             "inspector.js",
+            "ranks.js",
             "story.js",
             "story-words.js",
             "stage.js",

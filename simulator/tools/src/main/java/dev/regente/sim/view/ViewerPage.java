@@ -26,6 +26,7 @@ public final class ViewerPage implements AutoCloseable {
             "explained.js",
             "glossary.js",
             "trace.js",
+            "ranks.js",
             "story.js",
             "real-story.js",
             "story-words.js",

@@ -71,7 +71,11 @@ const StoryWords = (() => {
       more: "And so on", changes: n => n === 1 ? "The leader changes once more." : "The leader changes " + n + " more times.",
       impostor: (id, other) => "It was started with the configuration of node " + other + ".", written: id => "Its name is in the row of the database, node " + id + ".", cameRound: "The election message came back round the ring with its number.",
       drewLargest: "It drew the largest number that no other node drew.", volunteered: "It was the only node that volunteered in this round.",
-      noAnswer: ids => ids.length > 3 ? "No node with a higher number answered." : big(nodes(ids)) + s(ids, "has a higher number", "have higher numbers") + ", but did not answer.", highestOnLap: "The message round the ring found no higher node.", highest: "No node has a higher number.", votes: (n, all, id) => n + " of " + all + " nodes vote for node " + id + ".",
+      witness: ids => big(nodes(ids)) + s(ids, "is a witness: it votes, but never leads.", "are witnesses: they vote, but never lead."), onlyWitnesses: "Of the nodes that vote, only witnesses are running, and they never lead.",
+      highestPriority: "It has the highest priority.", lowerPriority: ids => big(nodes(ids)) + s(ids, "has a higher number, but a lower priority.", "have higher numbers, but lower priorities."),
+      noAnswerOfPreferred: ids => big(nodes(ids)) + s(ids, "has a higher priority", "have higher priorities") + ", but did not answer.",
+      namedOnLap: "The message round the ring named it.", nobodyAnswered: "No node with a higher number answered.",
+      noAnswer: ids => big(nodes(ids)) + s(ids, "has a higher number", "have higher numbers") + ", but did not answer.", highestOnLap: "The message round the ring found no higher node.", highest: "No node has a higher number.", votes: (n, all, id) => n + " of " + all + " nodes vote for node " + id + ".",
     },
     pt: {
       begin: n => n + (n === 1 ? " nó é iniciado" : " nós são iniciados"), nobodyYet: "Nenhum deles lidera ainda.",
@@ -138,7 +142,11 @@ const StoryWords = (() => {
       more: "E assim por diante", changes: n => n === 1 ? "O líder muda mais uma vez." : "O líder muda mais " + n + " vezes.",
       impostor: (id, other) => "Ele foi iniciado com a configuração do nó " + other + ".", written: id => "O nome dele está na linha do banco de dados, o nó " + id + ".", cameRound: "A mensagem de eleição deu a volta no anel e voltou com o número dele.",
       drewLargest: "Ele sorteou o maior número que nenhum outro nó sorteou.", volunteered: "Ele foi o único nó que se ofereceu nesta rodada.",
-      noAnswer: ids => ids.length > 3 ? "Nenhum nó de número maior respondeu." : big(nos(ids)) + s(ids, "tem número maior, mas não respondeu.", "têm números maiores, mas não responderam."), highestOnLap: "A mensagem que deu a volta no anel não achou nó maior.", highest: "Nenhum nó tem número maior.", votes: (n, all, id) => n + " dos " + all + " nós votam no nó " + id + ".",
+      witness: ids => big(nos(ids)) + s(ids, "é testemunha: vota, mas nunca lidera.", "são testemunhas: votam, mas nunca lideram."), onlyWitnesses: "Dos nós que votam, só há testemunhas em execução, e elas nunca lideram.",
+      highestPriority: "Ele tem a maior prioridade.", lowerPriority: ids => big(nos(ids)) + s(ids, "tem número maior, mas prioridade menor.", "têm números maiores, mas prioridades menores."),
+      noAnswerOfPreferred: ids => big(nos(ids)) + s(ids, "tem prioridade maior, mas não respondeu.", "têm prioridades maiores, mas não responderam."),
+      namedOnLap: "A mensagem que deu a volta no anel o indicou.", nobodyAnswered: "Nenhum nó de número maior respondeu.",
+      noAnswer: ids => big(nos(ids)) + s(ids, "tem número maior, mas não respondeu.", "têm números maiores, mas não responderam."), highestOnLap: "A mensagem que deu a volta no anel não achou nó maior.", highest: "Nenhum nó tem número maior.", votes: (n, all, id) => n + " dos " + all + " nós votam no nó " + id + ".",
     },
   };
 })();

@@ -30,8 +30,9 @@ class Story {
     this.say = StoryWords[Words.language];
     this.elects = system !== "heartbeats";
     this.ring = Story.RINGS.has(algorithm) && (safety === "classic" || algorithm !== "ring");
-    this.bully = String(algorithm).startsWith("bully") && !wins && !this.hasPriorities();
-    this.highest = ["bully", "ring"].includes(algorithm) && !wins && !this.hasPriorities(); // whether the node with the highest number should lead
+    this.bully = String(algorithm).startsWith("bully") && !wins;
+    this.highest = ["bully", "ring"].includes(algorithm) && !wins; // whether the node with the highest rank should lead
+    this.ranks = new Ranks(trace);
     this.majority = ["raft-like", "view-change"].includes(algorithm) || ["bully", "ring", "random"].includes(algorithm) && safety !== "classic";
     this.database = algorithm === "database";
     this.store = this.database && trace.head.origin === "simulation" ? trace.nodes.length - 1 : -1; // the lane of the database
@@ -54,8 +55,10 @@ class Story {
     late.forEach(gap => this.down.add(gap.lane));
     const running = trace.nodes.length - late.filter(gap => !this.isInitial(gap.to)).length;
     const observers = trace.nodes.filter(id => !this.voters.includes(id));
+    const witnesses = this.voters.filter(id => this.ranks.of(id, 0).witness);
+    const roles = [witnesses.length ? say.witness(witnesses) : "", observers.length ? say.observe(observers) : ""].filter(each => each);
     const led = trace.roles.some(list => list.length && list[0].role === "leader");
-    if (!led) this.add("start", 0, [], 7, this.store < 0 || this.down.has(this.store) ? say.begin(running) : say.beginWithDatabase(running - 1), this.elects ? [say.nobodyYet, observers.length ? say.observe(observers) : ""].join(" ").trim() : "");
+    if (!led) this.add("start", 0, [], 7, this.store < 0 || this.down.has(this.store) ? say.begin(running) : say.beginWithDatabase(running - 1), this.elects ? [say.nobodyYet, ...roles].join(" ") : "");
     for (const moment of this.moments()) this[moment.what](moment);
     if (trace.end && !Words.counted) this.end();
     const kept = all ? this.captions.sort((a, b) => a.index - b.index) : this.withEndsOfSplitBrains(this.shorten());
@@ -188,10 +191,10 @@ class Story {
     return !!end && !!end.complete && !m.send.some((send, k) => send > i && !quiet[m.type[k]]);
   }
 
-  /** Explains why a node that starts again follows one with a lower number. */
+  /** Explains why a node that starts again follows one of lower rank. */
   whyNotLeader({i, lane}) {
     const t = this.trace, next = t.roles[lane].find(role => role.from > i && role.role !== "seeking"), id = this.id(lane);
-    if (!this.highest || !next || next.role !== "follower" || next.leader > id || !this.leading.has(t.laneOf.get(next.leader))) return "";
+    if (!this.highest || !next || next.role !== "follower" || !this.ranks.prefers(id, next.leader, i) || !this.leading.has(t.laneOf.get(next.leader))) return "";
     const until = t.roles[lane].find(role => role.from > i && role.role === "leader"), asks = t.told.some(k => k > i && until && k < until.from && t.lane[k] === lane && t.lines[k].includes('"asks-for-the-lead"'));
     return asks ? this.say.proves(next.leader) : this.say.keeps(next.leader);
   }
@@ -366,6 +369,7 @@ class Story {
     const t = this.trace, all = this.voters.length, needed = Math.floor(all / 2) + 1, running = this.voters.filter(id => !this.down.has(t.laneOf.get(id))).length;
     if (!this.majority) return "";
     if (running < needed) return this.say.tooFew(needed, all, running);
+    if (this.voters.every(id => this.down.has(t.laneOf.get(id)) || this.ranks.of(id, t.size).witness)) return this.say.onlyWitnesses;
     const most = this.largestGroup();
     return most < needed ? this.say.apartAtEnd(needed, all, most) : "";
   }
@@ -424,7 +428,7 @@ class Story {
     if (this.database) return this.say.written(nodes[nodes.length - 1]);
     if (this.ring) return this.say[Story.DRAWS[this.trace.head.algorithm] || "cameRound"];
     const votes = this.majority ? this.votes(i, lane) : 0, given = this.giver && this.trace.at[i] - this.giver.at < 1e9 ? this.say.given(this.giver.id) : "";
-    const won = given || (this.bully ? this.outranks(i, lane) : this.isNominated(i, lane) ? this.say.highestOnLap : "");
+    const won = given || (this.bully ? this.outranks(i, lane) : this.isNominated(i, lane) ? this.whyNamed(i, lane) : "");
     return [won, votes > 1 ? this.say.votes(votes, this.known[lane].length, id) : ""].filter(each => each).join(" ");
   }
 
@@ -445,23 +449,47 @@ class Story {
     return false;
   }
 
+  /** Explains a victory in the ring. */
+  whyNamed(i, lane) { return this.ranks.matter ? [this.say.namedOnLap, ...this.byRank(i, lane)].join(" ") : this.say.highestOnLap; }
+
+  /** Returns the sentences that say how priorities and roles put a new leader before other voters. */
+  byRank(i, lane) {
+    const {say} = this, id = this.id(lane), rank = each => this.ranks.of(each, i), own = rank(id).priority;
+    const others = this.known[lane].filter(each => each !== id), rivals = others.filter(each => !rank(each).witness);
+    const lower = rivals.filter(each => rank(each).priority < own), passed = lower.filter(each => each > id);
+    const witnesses = others.filter(each => rank(each).witness && (each > id || rank(each).priority > own));
+    const isFirst = lower.length > 0 && lower.length === rivals.length && witnesses.every(each => rank(each).priority < own);
+    return [isFirst ? say.highestPriority : passed.length ? say.lowerPriority(passed) : "", witnesses.length ? say.witness(witnesses) : ""].filter(each => each);
+  }
+
   /** Explains a victory in Bully: which higher nodes did not stop the new leader, and who gave way to it. */
   outranks(i, lane) {
     const t = this.trace, {m} = t, id = this.id(lane), sorted = set => [...set].sort((a, b) => a - b);
+    const isHigher = each => this.ranks.prefers(each, id, i), answered = new Set();
     const gaveWay = new Set(), stronger = new Set(), lost = {questions: new Set(), answers: new Set()};
     let byHand = false;
     for (const k of this.campaign(i, lane)) {
       const type = t.types[m.type[k]], sent = m.from[k] === lane, other = this.id(sent ? m.to[k] : m.from[k]), arrived = m.receive[k] >= 0 && m.receive[k] <= i && m.fate[k] !== "dropped";
       const gone = m.fate[k] === "lost" || this.isLostByHand(k), asks = Story.QUESTIONS.has(type);
+      if (arrived && !sent && (type === "CANNOT" || Story.VOTES.has(type))) answered.add(other);
       if (!asks && !Story.ANSWERS.has(type)) continue;
-      if (gone && other > id && asks === sent) { lost[asks ? "questions" : "answers"].add(other); byHand = byHand || this.isLostByHand(k); }
-      if (arrived && !asks) (other > id ? stronger : gaveWay).add(other);
+      if (gone && isHigher(other) && asks === sent) { lost[asks ? "questions" : "answers"].add(other); byHand = byHand || this.isLostByHand(k); }
+      if (arrived && !asks) (isHigher(other) ? stronger : gaveWay).add(other);
     }
     const missed = sorted(new Set([...lost.questions, ...lost.answers])), live = missed.filter(each => !this.down.has(t.laneOf.get(each)));
     if (live.length && !stronger.size) return this.say.misses(id, sorted(lost.questions), sorted(lost.answers), byHand) + " " + this.say.lives(id, live);
-    const higher = this.known[lane].filter(each => each > id);
-    const rank = !higher.length ? id === Math.max(...t.nodes) ? this.say.highest : this.say.highestVoter : stronger.size ? this.say.slower(sorted(stronger)) : this.say.noAnswer(higher);
-    return [rank, gaveWay.size ? this.say.gaveWay(sorted(gaveWay), id) : ""].filter(each => each).join(" ");
+    const higher = this.known[lane].filter(isHigher), ranked = this.byRank(i, lane);
+    const top = ranked.length ? "" : id === Math.max(...t.nodes) ? this.say.highest : this.say.highestVoter;
+    const rank = !higher.length ? top : stronger.size ? this.say.slower(sorted(stronger)) : this.silenceOf(higher, answered, i, id);
+    return [rank, ...ranked, gaveWay.size ? this.say.gaveWay(sorted(gaveWay), id) : ""].filter(each => each).join(" ");
+  }
+
+  /** Says which of the nodes that rank above a new leader did not answer, and why they rank above it. */
+  silenceOf(higher, answered, i, id) {
+    const {say, ranks} = this, silent = higher.filter(each => !answered.has(each));
+    if (!ranks.matter) return higher.length > Story.FEW ? say.nobodyAnswered : say.noAnswer(higher);
+    const preferred = silent.filter(each => ranks.of(each, i).priority > ranks.of(id, i).priority), rest = silent.filter(each => !preferred.includes(each));
+    return [preferred.length ? say.noAnswerOfPreferred(preferred) : "", rest.length ? say.noAnswer(rest) : ""].join(" ").trim();
   }
 
   /** Returns the number of votes for a new leader, including its own. */
@@ -475,12 +503,6 @@ class Story {
       if (!text.includes("granted=false")) voters.add(m.from[k]);
     }
     return voters.size;
-  }
-
-  /** Whether priorities, and not only the numbers, decide which node should lead. */
-  hasPriorities() {
-    const line = this.trace.lines.find(each => each.includes('"state":{'));
-    return Boolean(line) && /"roster\[\d+\]\.priority":"[^0"]/.test(line);
   }
 
   /** Returns the lanes of the leaders that are not paused. */

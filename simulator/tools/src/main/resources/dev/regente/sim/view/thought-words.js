@@ -8,6 +8,7 @@ const ThoughtWords = {
     /** Bully, and the messages that the algorithms of the library share. */
     common: {
       "ELECTION": [["Are you alive?", "Você está aí?"], ["If {to} answers, {from} gives way: the higher number goes first.", "Se o {to} responder, o {from} cede: o número maior vai primeiro."]],
+      "ELECTION ranked": [["Are you alive?", "Você está aí?"], ["If {to} answers, {from} gives way: the priority decides first, then the number.", "Se o {to} responder, o {from} cede: decide primeiro a prioridade, depois o número."]],
       "OK": [["I am alive", "Estou aqui"], ["{to} gives way, and waits for a leader.", "O {to} cede e espera por um líder."], ["{from} is alive: I give way", "O {from} está aí: eu cedo"]],
       "CANNOT": [["I cannot lead now", "Não posso liderar agora"], ["{to} does not wait for {from}.", "O {to} não espera pelo {from}."]],
       "COORDINATOR": [["I have won: follow me", "Venci: siga-me"], ["If {to} hears it, it follows {from}.", "Se o {to} a recebe, segue o {from}."]],
@@ -27,6 +28,8 @@ const ThoughtWords = {
       "RELEASE": [["I have stepped down", "Não lidero mais"], ["{to} may vote for another at once.", "O {to} já pode votar em outro."]],
       "NOMINATE": [["Who is here? Pass it on", "Quem está aí? Passe adiante"], ["Each node adds itself. When the message is back, the highest on it is named.", "Cada nó se anota. Quando a mensagem volta, o maior anotado é indicado."]],
       "NOMINATED": [["{nominee} is the highest here", "O {nominee} é o maior presente"], ["When {nominee} reads it, it asks for the votes.", "Quando o {nominee} a recebe, pede os votos."]],
+      "NOMINATE ranked": [["Who is here? Pass it on", "Quem está aí? Passe adiante"], ["Each node adds itself. Of those that may lead, the priority decides first, then the number.", "Cada nó se anota. Entre os que podem liderar, decide primeiro a prioridade, depois o número."]],
+      "NOMINATED ranked": [["{nominee} is to lead", "O {nominee} deve liderar"], ["When {nominee} reads it, it asks for the votes.", "Quando o {nominee} a recebe, pede os votos."]],
       "HOP-ACK": [["I have your message", "Recebi sua mensagem"], ["Without this, {to} tries the node behind {from}.", "Sem isto, o {to} tenta o nó depois do {from}."]],
       "CHANGE-ROW": [["Write my name into the row", "Escreva meu nome na linha"], ["{to} does it only if the row is still as {from} knows it.", "O {to} só escreve se a linha ainda está como o {from} a conhece."]],
       "CHANGE-ROW reads": [["Whose name is in the row?", "De quem é o nome na linha?"], ["{to} answers with the row.", "O {to} responde com a linha."]],

@@ -83,7 +83,7 @@ class Thoughts {
   }
 
   /** Returns what a message says: {words: [says, then, heard], values}; null if the words for it are not known. */
-  static meaning({type, text = ""}, {algorithm, wins}) {
+  static meaning({type, text = ""}, {algorithm, wins, priorities, witnesses}) {
     const {messages} = ThoughtWords, values = Object.create(null);
     if (!/^[\w-]+$/.test(algorithm || "")) return null; // a kernel of one's own
     if (wins && type === "ELECTION") return null; // its words say that the higher number wins
@@ -91,7 +91,7 @@ class Thoughts {
     const yes = values.yes === "true" || values.granted === "true" || algorithm === "volunteers" && values.drawn === "1" ? " yes" : values.next === "null" ? " reads" : "";
     const name = algorithm === "bully-1982" && type.endsWith("-REPLY") ? "REPLY" : Thoughts.SAME[type] || type;
     for (const family of [Explained.own(messages, Explained.own(Thoughts.FAMILIES, algorithm) || algorithm) || {}, messages.common]) {
-      const words = Explained.own(family, name + yes) || Explained.own(family, name);
+      const words = (priorities || witnesses) && Explained.own(family, name + " ranked") || Explained.own(family, name + yes) || Explained.own(family, name);
       if (words) return {words, values};
     }
     return null;

@@ -210,65 +210,7 @@ class StoryIT {
     void captionsOfEveryBundledScenarioAreTrueToItsTrace() throws IOException {
         Map<String, Integer> checked = new TreeMap<>();
         for (String name : BundledScenarios.names()) {
-            TraceFacts facts = TraceFacts.of(Path.of(trace(name)));
-            @SuppressWarnings("unchecked")
-            List<Map<String, Object>> story = (List<Map<String, Object>>) browser.evaluate("fetch('/" + name
-                    + ".jsonl').then(answer => answer.text()).then(text => Story.of(new RunTrace(text)))");
-            for (Map<String, Object> caption : story) {
-                String why = (String) caption.get("why");
-                String about = name + ": " + caption.get("text") + " | " + why;
-                int event = ((Number) caption.get("index")).intValue();
-                List<Integer> nodes = ((List<?>) caption.get("nodes"))
-                        .stream().map(node -> ((Number) node).intValue()).toList();
-                String kind = (String) caption.get("kind");
-                if (kind.equals("leads")) {
-                    checked.merge("leads", 1, Integer::sum);
-                    assertThat(facts.role(nodes.get(0), event)).as(about).isEqualTo("leader");
-                    List<Integer> silent = nodesIn(why, "Nodes? [^.]* higher numbers?, but did not answer");
-                    List<Integer> gaveWay = nodesIn(why, "Nodes? [^.]*(?= asked node \\d+, and gave way)");
-                    Set<Integer> answers = facts.answersTo(nodes.get(0), event);
-                    silent.forEach(node -> assertThat(answers).as(about).doesNotContain(node));
-                    gaveWay.forEach(node -> {
-                        checked.merge("gave way", 1, Integer::sum);
-                        assertThat(facts.answeredBy(nodes.get(0), node, event))
-                                .as(about)
-                                .isTrue();
-                    });
-                    checked.merge("did not answer", silent.size(), Integer::sum);
-                    nodesIn(why, "Node \\d+ transferred leadership to it").forEach(node -> {
-                        checked.merge("handed over", 1, Integer::sum);
-                        assertThat(facts.handedOver(node, event)).as(about).isTrue();
-                    });
-                } else if (kind.equals("silent")) {
-                    Set<String> reasons = new TreeSet<>();
-                    Set<String> leaders = new TreeSet<>();
-                    nodes.forEach(node -> reasons.add(facts.lossReason(node, event)));
-                    nodes.forEach(node -> leaders.add("node " + facts.lostLeader(node, event)));
-                    boolean known = Set.of("connection-closed", "silent").containsAll(reasons) && leaders.size() == 1;
-                    String expected = !known
-                            ? "nothing"
-                            : reasons.size() > 1
-                                    ? "several"
-                                    : reasons.iterator().next();
-                    checked.merge(expected, 1, Integer::sum);
-                    assertThat(why)
-                            .as(about)
-                            .matches(Map.of(
-                                            "nothing", "",
-                                            "several",
-                                                    "Some see a closed connection to LEADER, others hear nothing from it\\.",
-                                            "connection-closed",
-                                                    "(Its connection|Their connections) to LEADER (is|are) closed\\.",
-                                            "silent", "(It has|They have) heard nothing from LEADER for too long\\.")
-                                    .get(expected)
-                                    .replace("LEADER", leaders.iterator().next()));
-                } else if (kind.equals("up") && why.contains("stays leader")) {
-                    checked.merge("keeps the lead", 1, Integer::sum);
-                    assertThat(facts.role(nodesIn(why, "Node \\d+").get(0), event))
-                            .as(about)
-                            .isEqualTo("leader");
-                }
-            }
+            checkCaptions(name, checked);
         }
         assertThat(checked)
                 .as("each kind of statement occurs")
@@ -280,6 +222,147 @@ class StoryIT {
                         "connection-closed",
                         "silent",
                         "keeps the lead");
+    }
+
+    /** Counts the statements in {@code checked} by their kind, and returns the number of captions. */
+    private int checkCaptions(String name, Map<String, Integer> checked) throws IOException {
+        TraceFacts facts = TraceFacts.of(Path.of(trace(name)));
+        @SuppressWarnings("unchecked")
+        List<Map<String, Object>> story = (List<Map<String, Object>>) browser.evaluate("fetch('/" + name
+                + ".jsonl').then(answer => answer.text()).then(text => Story.of(new RunTrace(text)))");
+        for (Map<String, Object> caption : story) {
+            String why = (String) caption.get("why");
+            String about = name + ": " + caption.get("text") + " | " + why;
+            int event = ((Number) caption.get("index")).intValue();
+            List<Integer> nodes = ((List<?>) caption.get("nodes"))
+                    .stream().map(node -> ((Number) node).intValue()).toList();
+            String kind = (String) caption.get("kind");
+            if (kind.equals("leads")) {
+                checked.merge("leads", 1, Integer::sum);
+                assertThat(facts.role(nodes.get(0), event)).as(about).isEqualTo("leader");
+                List<Integer> silent = nodesIn(why, "Nodes? [^.]* higher [a-z]+, but did not answer");
+                assertThat(silent).as(about).allMatch(node -> facts.outranks(node, nodes.get(0)));
+                assertThat(nodesIn(why, "Nodes? [^.]* answered, but did not lead"))
+                        .as(about)
+                        .allMatch(node -> facts.outranks(node, nodes.get(0)));
+                assertThat(nodesIn(why, "Nodes? [^.]* lower priorit"))
+                        .as(about)
+                        .allMatch(node -> node > nodes.get(0) && facts.outranks(nodes.get(0), node));
+                assertThat(nodesIn(why, "Nodes? [^.]* witness")).as(about).allMatch(facts::isWitness);
+                List<Integer> gaveWay = nodesIn(why, "Nodes? [^.]*(?= asked node \\d+, and gave way)");
+                Set<Integer> answers = facts.answersTo(nodes.get(0), event);
+                silent.forEach(node -> assertThat(answers).as(about).doesNotContain(node));
+                gaveWay.forEach(node -> {
+                    checked.merge("gave way", 1, Integer::sum);
+                    assertThat(facts.answeredBy(nodes.get(0), node, event))
+                            .as(about)
+                            .isTrue();
+                });
+                checked.merge("did not answer", silent.size(), Integer::sum);
+                nodesIn(why, "Node \\d+ transferred leadership to it").forEach(node -> {
+                    checked.merge("handed over", 1, Integer::sum);
+                    assertThat(facts.handedOver(node, event)).as(about).isTrue();
+                });
+            } else if (kind.equals("silent")) {
+                Set<String> reasons = new TreeSet<>();
+                Set<String> leaders = new TreeSet<>();
+                nodes.forEach(node -> reasons.add(facts.lossReason(node, event)));
+                nodes.forEach(node -> leaders.add("node " + facts.lostLeader(node, event)));
+                boolean known = Set.of("connection-closed", "silent").containsAll(reasons) && leaders.size() == 1;
+                String expected = !known
+                        ? "nothing"
+                        : reasons.size() > 1 ? "several" : reasons.iterator().next();
+                checked.merge(expected, 1, Integer::sum);
+                assertThat(why)
+                        .as(about)
+                        .matches(Map.of(
+                                        "nothing", "",
+                                        "several",
+                                                "Some see a closed connection to LEADER, others hear nothing from it\\.",
+                                        "connection-closed",
+                                                "(Its connection|Their connections) to LEADER (is|are) closed\\.",
+                                        "silent", "(It has|They have) heard nothing from LEADER for too long\\.")
+                                .get(expected)
+                                .replace("LEADER", leaders.iterator().next()));
+            } else if (kind.equals("up") && why.contains("stays leader")) {
+                checked.merge("keeps the lead", 1, Integer::sum);
+                assertThat(facts.role(nodesIn(why, "Node \\d+").get(0), event))
+                        .as(about)
+                        .isEqualTo("leader");
+            }
+        }
+        return story.size();
+    }
+
+    private void runWithRoles(String name, String algorithm, String settings, String faults) throws IOException {
+        Path scenario = Files.writeString(folder.resolve(name + ".yaml"), """
+                until: 7s
+                cluster: { algorithm: %s, nodes: 4, settings: { %s } }
+                faults: [%s]
+                """.formatted(algorithm, settings, faults));
+        assertThat(SimCommand.createCommandLine().execute("run", scenario.toString(), "--trace", trace(name)))
+                .isZero();
+    }
+
+    /** Each row ends with a pattern for a caption, in which # separates the text from the reason. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bully | roles: [voter, voter, voter, witness]   | ''                   | Node 3 leads # Node 4 is a witness: it votes, but never leads.
+            bully | roles: [voter, voter, voter, witness]   | { at: 2s, crash: 3 } | Node 2 leads # Node 3 has a higher number, but did not answer. Node 4 is a witness:
+            bully | roles: [voter, voter, voter, witness]   | { at: 0s, crash: 4 } | Node 3 leads # Node 4 is a witness:
+            bully | roles: [witness, voter, voter, voter]   | ''                   | Node 4 leads # No node has a higher number.
+            bully | roles: [voter, voter, voter, observer]  | ''                   | Node 3 leads # No voter has a higher number.
+            bully | roles: [voter, witness, witness, observer] | ''                | start # None of them leads yet. Nodes 2 and 3 are witnesses: they vote, but never lead. Node 4 only observes
+            bully | roles: [voter, witness, witness, witness] | { at: 2s, crash: 1 } | nobody leads # Of the nodes that vote, only witnesses are running
+            bully | priorities: [9, 0, 0, 0]                | ''                   | Node 1 leads # It has the highest priority.
+            bully | priorities: [9, 0, 0, 0]                | { at: 2s, crash: 1 } | Node 4 leads # Node 1 has a higher priority, but did not answer.
+            bully | priorities: [9, 5, 0, 0]                | { at: 2s, crash: 1 } | Node 2 leads # Node 1 has a higher priority, but did not answer. Nodes 3 and 4 have higher numbers, but lower priorities.
+            bully | priorities: [0, 0, 0, -1]               | { at: 2s, crash: 3 } | Node 2 leads # Node 3 has a higher number, but did not answer. Node 4 has a higher number, but a lower priority.
+            bully | priorities: [9, 0, 0, 0]                | { at: 2s, crash: 1, for: 3s } | Node 1 starts again # Node 4 stays leader
+            bully | priorities: [9, 0, 0, 0]                | { at: 2s, crash: 4, for: 3s } | Node 4 starts again$
+            bully | roles: [voter, voter, voter, witness]   | { at: 2s, crash: 4, for: 3s } | Node 4 starts again$
+            bully | roles: [witness, voter, voter, voter], priorities: [9, 0, 5, 0] | '' | Node 3 leads # Node 4 has a higher number, but a lower priority. Node 1 is a witness:
+            ring  | roles: [voter, voter, voter, witness]   | { at: 2s, crash: 3 } | Node 2 leads # The message round the ring named it. Node 4 is a witness:
+            ring  | priorities: [9, 0, 0, 0]                | ''                   | Node 1 leads # The message round the ring named it. It has the highest priority.
+            ring  | priorities: [9, 5, 0, 0]                | { at: 2s, crash: 1 } | Node 2 leads # The message round the ring named it. Nodes 3 and 4 have higher numbers, but lower priorities.
+            """)
+    void reasonNamesTheRoleOrThePriority(String algorithm, String settings, String faults, String caption)
+            throws IOException {
+        String name = "roles" + Integer.toHexString((algorithm + settings + faults).hashCode());
+        runWithRoles(name, algorithm, settings, faults);
+        String story = storyOf(name, "en");
+
+        assertThat(story).containsPattern("(?m)" + caption.replace("#", "\\|"));
+        assertThat(storyOf(name, "pt")).doesNotContain("undefined", "Node", "priority", "witness");
+        assertThat(checkCaptions(name, new TreeMap<>())).isPositive();
+        String text = Files.readString(Path.of(trace(name)));
+        Files.writeString(Path.of(trace(name)), text.replace("\"state\":{", "\"omitted\":{"));
+        assertThat(storyOf(name, "en"))
+                .as("without states, as in the playground")
+                .isEqualTo(story);
+        Files.writeString(Path.of(trace(name)), text.replaceAll(",\"(witnesses|priorities)\":\\[[^]]*]", ""));
+        assertThat(storyOf(name, "en"))
+                .as("with the first line of release 0.12")
+                .isEqualTo(story);
+    }
+
+    @Test
+    void storyOfTwoServersAndAWitnessBlamesNeitherForSilence() {
+        assertThat(storyOf("two-servers-and-a-witness", "en"))
+                .contains("Node 1 leads | It has the highest priority. Node 3 is a witness:")
+                .contains("Node 2 leads | Node 1 has a higher priority, but did not answer. Node 3 is a witness:")
+                .doesNotContain("did not lead in time", "higher number");
+    }
+
+    @Test
+    void realNodesLearnTheRolesOfPeersWithoutATrace() {
+        assertThat(browser.evaluate("""
+                (() => {
+                  const learn = (i, peer) => JSON.stringify({event: i, at: i, node: 1, kind: 'asked', what: `Learn[peer=Member[id=${peer}]]`});
+                  const ranks = new Ranks(new RunTrace(['{"format":"regente-trace","version":1,"origin":"nodes","nodes":[1,2,3]}',
+                    learn(0, 'n3, role=WITNESS, priority=0'), learn(1, 'n2, role=VOTER, priority=-1'), learn(2, 'n2, role=VOTER, priority=0')].join('\\n')));
+                  return [ranks.prefers(3, 1, 2), ranks.prefers(2, 1, 0), ranks.prefers(2, 1, 2)].join();
+                })()""")).isEqualTo("false,false,true");
     }
 
     @Test

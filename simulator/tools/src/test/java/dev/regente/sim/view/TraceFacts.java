@@ -44,6 +44,31 @@ final class TraceFacts {
         return find(NODE, events.get(event)).equals(String.valueOf(node));
     }
 
+    /** Returns a field of a member, from the list in the first state that has one; empty if there is none. */
+    private String member(int node, String field) {
+        Pattern pattern = Pattern.compile("\"roster\\[\\d+]\\.node\":\"" + node + "\".*?\\." + field + "\":\"([^\"]+)");
+        return events.stream()
+                .filter(line -> line.contains("\"roster["))
+                .findFirst()
+                .map(line -> find(pattern, line))
+                .orElse("");
+    }
+
+    boolean isWitness(int node) {
+        return member(node, "role").equals("WITNESS");
+    }
+
+    private int priority(int node) {
+        String priority = member(node, "priority");
+        return priority.isEmpty() ? 0 : Integer.parseInt(priority);
+    }
+
+    /** Whether a node may lead, and is preferred to another. */
+    boolean outranks(int node, int other) {
+        return !isWitness(node)
+                && (priority(node) == priority(other) ? node > other : priority(node) > priority(other));
+    }
+
     /** Returns the last event up to this one in which the node changed its role; -1 if there is none. */
     int roleChange(int node, int event) {
         int i = event;
