@@ -188,6 +188,58 @@ class TextbookIT extends PlaygroundFixture {
         }
     }
 
+    @Test
+    void lastRoundShowsTheWholeAnswerAboveItsRules() {
+        enter();
+        browser.emulateViewport(1024, 768);
+        for (int language = 0; language < 2; language++) {
+            typeIds("1 2 3 4 5");
+            act("clear");
+            act("noticeTool");
+            clickNode(1);
+            assertAnswerIsInView("five nodes");
+            browser.saveScreenshot("textbook-answer");
+            for (Object preset : (List<?>) browser.evaluate("Object.keys(Exercise.PRESETS)")) {
+                select("preset", preset.toString());
+                assertAnswerIsInView(preset);
+            }
+            select("preset", "bully");
+            act("language");
+        }
+    }
+
+    private void assertAnswerIsInView(Object exercise) {
+        act("last");
+        assertThat(browser.countElements("#book-answer p")).as("%s", exercise).isEqualTo(3);
+        assertThat(measure("#book-answer", "bottom"))
+                .as("%s", exercise)
+                .isLessThanOrEqualTo(measure("#book-caption", "top"))
+                .isLessThanOrEqualTo(measure("#book-side", "top"));
+    }
+
+    @Test
+    void phoneShowsTheMarkedRulesWithThePictureOfTheirRound() {
+        enter();
+        browser.emulateViewport(390, 760);
+        for (String preset : List.of("bully", "ring")) {
+            select("preset", preset);
+            long rounds = browser.evaluateLong("playground.page.textbook.result.rounds.length");
+            for (int round = 1; round < rounds; round++) {
+                browser.executeScript("playground.page.textbook.go(" + round
+                        + "); document.getElementById('book-panel').scrollIntoView()");
+                assertThat(browser.countElements("#book-rules [aria-current]")).isPositive();
+                assertThat(measure("#book-rules", "bottom"))
+                        .as("%s, round %d", preset, round)
+                        .isLessThanOrEqualTo(measure("#book-caption", "top"))
+                        .isLessThanOrEqualTo(measure("#book-steps", "top"));
+                if (round == 2 || round == rounds - 1) {
+                    browser.saveScreenshot("textbook-phone-" + preset + "-" + round);
+                }
+            }
+        }
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+    }
+
     private List<?> findHiddenParts() {
         return (List<?>) browser.evaluate("""
                 playground.page.textbook.result.rounds.flatMap((_, round) => {
