@@ -14,8 +14,8 @@ tests:
     leader: agreed
   - name: { en: one vote in a term, pt: um voto em cada mandato }
     hint:
-      en: Nodes 1 and 2 do not hear each other, and ask node 3 in the same term. It votes for the first, and not for the second. A candidate has voted for itself, and that vote stays when it steps down. A candidate that has lost follows the winner.
-      pt: Os nós 1 e 2 não se comunicam entre si, e pedem o voto do nó 3 no mesmo mandato. Ele vota no primeiro, e não no segundo. O candidato vota em si mesmo, e esse voto continua valendo depois que ele deixa a liderança. O candidato derrotado segue o vencedor.
+      en: Nodes 1 and 2 do not hear each other, and ask node 3 in the same term. It votes for the first, and not for the second. A candidate has voted for itself, and that vote stays for the term, even when it steps down. In a higher term, every node may vote again. A candidate that has lost follows the winner.
+      pt: Os nós 1 e 2 não se comunicam entre si, e pedem o voto do nó 3 no mesmo mandato. Ele vota no primeiro, e não no segundo. O candidato vota em si mesmo, e esse voto continua valendo naquele mandato, mesmo depois que ele deixa a liderança. Em um mandato maior, todo nó pode votar de novo. O candidato derrotado segue o vencedor.
     points: 15
     scenario: rivals.yaml
     runs: 4

@@ -18,6 +18,9 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -76,6 +79,14 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
         if (seed != null) {
             return replayRun(lab.tests().get(Math.max(1, only) - 1), judge, texts, out);
         }
+        Set<String> printed = ConcurrentHashMap.newKeySet();
+        Consumer<String> printOnce = warning -> {
+            if (printed.add(warning)) {
+                out.println(warning);
+                out.flush();
+            }
+        };
+        kernels.reportWarningsTo(printOnce, texts);
         int points = 0;
         int maxPoints = 0;
         for (Lab.Test test : lab.tests()) {
@@ -87,7 +98,7 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
             }
         }
         student.warnings().forEach(out::println);
-        kernels.warnings(texts).forEach(out::println);
+        kernels.warnings(texts).forEach(printOnce);
         messages.warnings(texts).forEach(out::println);
         out.println(texts.format("total", points, maxPoints));
         return points == maxPoints ? LabCommand.PASSED : LabCommand.FAILED;

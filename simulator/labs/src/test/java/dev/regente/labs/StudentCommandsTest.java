@@ -10,11 +10,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** What the commands tell a student about a solution in its project. */
@@ -69,6 +72,37 @@ class StudentCommandsTest {
         assertThat(runFirstTest("pt"))
                 .contains("a mensagem mais frequente é Coordinator (", "o laboratório detector")
                 .doesNotContain("must always");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"java", "python"})
+    void shortTimerIsNamedBeforeItsTestEndsAndEachResultIsShownAtOnce(String language) throws IOException {
+        if (language.equals("python")) {
+            Path file = solve("bully");
+            Files.writeString(file, Files.readString(file).replace("self.timeout", "300"));
+        } else {
+            run(new LabCommand(), "new", "bully", project.toString());
+            Files.writeString(
+                    project.resolve("src/main/java/Bully.java"),
+                    Course.solution("bully").replace("setting.timeoutNanos()", "300"));
+        }
+        List<String> shown = new ArrayList<>();
+        StringWriter console = new StringWriter() {
+            @Override
+            public void flush() {
+                shown.add(toString());
+                getBuffer().setLength(0);
+            }
+        };
+
+        new CommandLine(new LabCommand())
+                .setOut(new PrintWriter(console))
+                .execute("test", project.toString(), "--test=1", "--lang=en");
+
+        assertThat(shown.get(0)).contains("runs out at once").hasLineCount(1);
+        assertThat(String.join("", shown).lines()).doesNotHaveDuplicates();
+        assertThat(shown)
+                .anyMatch(part -> part.matches("(?s)\\S+ +1\\. .*") && !part.matches("(?s).*\\d+ of \\d+ points.*"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.regente.labs.definition.Lab;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Creates instances of a student's {@linkplain Kernel kernel}. A new instance is created each time a node starts,
@@ -29,4 +30,10 @@ public interface KernelFactory {
     default List<String> warnings(LocalizedTexts texts) {
         return List.of();
     }
+
+    /**
+     * Passes those {@link #warnings} that can explain a slow run to {@code listener} as soon as they arise, on the thread of
+     * the run. It may get a warning more than once.
+     */
+    default void reportWarningsTo(Consumer<String> listener, LocalizedTexts texts) {}
 }

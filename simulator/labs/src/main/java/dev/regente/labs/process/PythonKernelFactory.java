@@ -22,6 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -41,6 +44,7 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     private volatile KernelProgram program;
     private volatile boolean timedOut;
     private volatile boolean running;
+    private volatile Runnable afterEvent = () -> {};
 
     private PythonKernelFactory(KernelLaunchSpec launch, boolean grading) {
         this.launch = launch;
@@ -100,7 +104,7 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
 
     @Override
     public Kernel<?> createKernel(Setting setting) {
-        return new PythonKernel(program.createKernel(setting));
+        return new PythonKernel(program.createKernel(setting), afterEvent);
     }
 
     @Override
@@ -128,6 +132,16 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
                 .toList();
     }
 
+    @Override
+    public void reportWarningsTo(Consumer<String> listener, LocalizedTexts texts) {
+        Set<String> known = ConcurrentHashMap.newKeySet();
+        afterEvent = () -> {
+            if (known.addAll(program.warnings())) {
+                warnings(texts).forEach(listener);
+            }
+        };
+    }
+
     private UnfinishedRunException createUnfinishedException(String reason) {
         return timedOut
                 ? new UnfinishedRunException(
@@ -147,11 +161,12 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     }
 
     /** Wraps a Python kernel so that its errors are thrown as {@link StudentException}, like those of a Java kernel. */
-    private record PythonKernel(Kernel<JsonMessage> kernel) implements Kernel<JsonMessage> {
+    private record PythonKernel(Kernel<JsonMessage> kernel, Runnable afterEvent) implements Kernel<JsonMessage> {
         @Override
         public void on(Event<JsonMessage> event, Host<JsonMessage> host) {
             try {
                 kernel.on(event, host);
+                afterEvent.run();
             } catch (KernelFailure e) {
                 throw new StudentException(e.getMessage());
             }

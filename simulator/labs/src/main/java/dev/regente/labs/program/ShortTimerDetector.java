@@ -23,11 +23,16 @@ import java.util.function.Consumer;
 public final class ShortTimerDetector implements KernelFactory {
     private static final long SHORTEST_LIKELY_NANOS = 10_000;
 
-    private record Timer(String name, long nanos) {}
+    private record Timer(String name, long nanos) {
+        String formatWarning(LocalizedTexts texts) {
+            return texts.format("short-timer", PlainText.truncate(name), Long.toString(nanos));
+        }
+    }
 
     private final KernelFactory kernels;
     private final Consumer<Object> onSent;
     private volatile Timer first;
+    private volatile Consumer<Timer> onFirst = timer -> {};
 
     public ShortTimerDetector(KernelFactory kernels) {
         this(kernels, message -> {});
@@ -44,9 +49,14 @@ public final class ShortTimerDetector implements KernelFactory {
         List<String> warnings = new ArrayList<>(kernels.warnings(texts));
         Timer timer = first;
         if (timer != null) {
-            warnings.add(texts.format("short-timer", PlainText.truncate(timer.name()), Long.toString(timer.nanos())));
+            warnings.add(timer.formatWarning(texts));
         }
         return warnings;
+    }
+
+    @Override
+    public void reportWarningsTo(Consumer<String> listener, LocalizedTexts texts) {
+        onFirst = timer -> listener.accept(timer.formatWarning(texts));
     }
 
     @Override
@@ -95,6 +105,7 @@ public final class ShortTimerDetector implements KernelFactory {
             host.startTimer(timer, atLeastNanos, atMostNanos);
             if (first == null && atMostNanos > 0 && atMostNanos < SHORTEST_LIKELY_NANOS) {
                 first = new Timer(timer, atMostNanos);
+                onFirst.accept(first);
             }
         }
 
