@@ -123,6 +123,18 @@ class MainTest {
                 Main.createCommandLine(Main.instantiateCommand(command), "regente " + command.name())));
     }
 
+    @Test
+    void helpOfTheSimulatorListsEachCommandOnceUnderAHeading() {
+        CommandLine sim = Main.createCommandLine(new SimulatorCommand(), "regente sim");
+        String help = sim.getUsageMessage(CommandLine.Help.Ansi.OFF);
+
+        assertThat(help).containsSubsequence("Run and watch:", "  run ", "Experiments:", "  sweep ");
+        assertThat(help.lines().filter(line -> line.matches("  [a-z].*")).map(line -> line.strip()
+                        .split(" ", 2)[0]))
+                .containsExactlyInAnyOrderElementsOf(sim.getSubcommands().keySet());
+        assertThat(help.lines()).allMatch(line -> line.length() <= 80);
+    }
+
     private static void assertReadableHelp(CommandLine command) {
         String name = command.getCommandSpec().qualifiedName();
         CommandLine.Help help = new CommandLine.Help(

@@ -113,10 +113,12 @@ class ImportPageIT extends PagesFixture {
                     name,
                     "Linha 2: 18 de abr. de 2024",
                     "Venda registrada: 19 de abr. de 2024",
+                    "está em UTC; por isso, na loja, esta linha é de 18 de abr. de 2024",
                     "0.9 ou anterior");
             assertThat(browser.readText("#import")).doesNotContain("Registrar", "nada para registrar", "mesmo dia");
             choose("#import-other-days", "recorded");
             browser.awaitText("#import", "Não há nada para registrar");
+            assertThat(browser.readText("#import")).doesNotContain("mesmo dia");
             choose("#import-other-days", "new");
             browser.awaitText("#import", "Registrar 1 venda");
         }
@@ -126,6 +128,25 @@ class ImportPageIT extends PagesFixture {
         browser.emulatePhone();
         assertThat(browser.isTooWide()).as("sideways scrolling on a phone").isFalse();
         browser.emulateDesktop();
+    }
+
+    @Test
+    void lineThatIsLeftOutAlthoughItsIdIsNewGetsAWarning() throws Exception {
+        String sale = "id;Loja;Vendedor;Created (UTC);Valor\n%s;martins-1;45678901234;2024-05-%s;45,00\n";
+        openImport();
+        // The return keeps the total that the other tests expect.
+        upload("7.csv", sale.formatted("tx-a", "07 15:00") + "tx-r;martins-1;45678901234;2024-05-07 16:00;-45,00\n");
+        browser.awaitText("#import .found", "7.csv");
+        press("#import-record");
+        browser.awaitText("#import-status", "Vendas registradas: 2");
+
+        upload("8.csv", sale.formatted("tx-b", "08 00:30"));
+        browser.awaitText("#import .doubt", "embora seus ids não estejam registrados: 1", "Registrar estas também");
+        takePictures("import-new-ids");
+        press("#import .doubt input");
+
+        browser.awaitText("#import", "Registrar 1 venda");
+        assertThat(browser.readText("#import")).doesNotContain("ficam de fora");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.regente.sim.cli;
 
+import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.explore.CounterexampleFile;
@@ -13,6 +14,8 @@ import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.ScenarioStepper;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.textbook.ExerciseResultRecorder;
+import dev.regente.sim.textbook.RoundCaptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,6 +24,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
@@ -99,20 +103,34 @@ final class ReplayCommand extends SimSubcommand {
             }
             return branches.isEmpty() ? replayStepwise(recorded, out) : replayWithChangedChoices(recorded, out);
         }
+        return replayInFull(recorded, out);
+    }
+
+    private int replayInFull(RunFile recorded, PrintWriter out) throws IOException {
+        Scenario scenario = recorded.scenario();
+        Optional<ExerciseResultRecorder> exercise =
+                Optional.of(scenario).filter(ExerciseResultRecorder::isExercise).map(ExerciseResultRecorder::new);
         AtomicReference<Replay.Result> replayed = new AtomicReference<>();
-        view.runAndWriteFiles(recorded.scenario(), out, watchers -> {
-            replayed.set(Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, watchers));
+        view.runAndWriteFiles(scenario, out, watchers -> {
+            List<Checker> all = new ArrayList<>(watchers);
+            exercise.ifPresent(all::add);
+            replayed.set(Replay.replayAndCompare(new ScenarioRun(scenario), recorded, all));
             return replayed.get().outcome();
         });
         Replay.Result result = replayed.get();
-        RunPrinter.print(result.outcome(), out);
+        RunPrinter printer = new RunPrinter(out, false);
+        printer.printHeader(result.outcome());
+        printer.printSummary(result.outcome());
         if (result.differences().isEmpty()) {
             out.println("the replay is identical to the recording");
         }
         result.differences().forEach(difference -> out.println("replay differs from the recording: " + difference));
         if (!result.differences().isEmpty()) {
-            out.println("the result above and the exit status are those of the new run");
+            out.println("this result and the exit status are those of the new run");
         }
+        printer.printVerdict(
+                result.outcome(),
+                exercise.map(ExerciseResultRecorder::computeAnswer).flatMap(new RoundCaptions(false)::describeProblem));
         return result.outcome().held() ? SUCCESS : VIOLATED;
     }
 
@@ -165,7 +183,10 @@ final class ReplayCommand extends SimSubcommand {
         String name = file.getFileName().toString().replaceAll("\\.run$", "") + events + ".run";
         Path to = target == null ? file.resolveSibling(name) : target;
         RunFiles.save(RunFile.of(new ScenarioRun(scenario), outcome), to);
-        RunPrinter.print(outcome, out);
+        RunPrinter printer = new RunPrinter(out, false);
+        printer.printHeader(outcome);
+        printer.printSummary(outcome);
+        printer.printVerdict(outcome, Optional.empty());
         out.println("replay it: " + formatShellCommand(scenario, "replay", to));
         return outcome.held() ? SUCCESS : VIOLATED;
     }

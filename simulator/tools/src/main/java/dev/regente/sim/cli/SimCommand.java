@@ -6,10 +6,14 @@ import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.run.SystemUnderTest;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Spec;
 
 /**
@@ -43,8 +47,38 @@ import picocli.CommandLine.Spec;
             SimCommand.ListCommand.class
         })
 public class SimCommand implements Callable<Integer> {
-    @Spec
+    /** The headings of the list of commands. A command that none of them names is listed under the last. */
+    private static final List<Map.Entry<String, List<String>>> GROUPS = List.of(
+            Map.entry("Run and watch", List.of("run", "list", "playground", "serve", "view", "export")),
+            Map.entry("Find and explain failures", List.of("explore", "replay", "shrink", "why", "diff")),
+            Map.entry("Experiments", List.of("sweep", "summary", "compare", "merge", "artifact", "experiment")),
+            Map.entry("Check the simulation itself", List.of("validate", "twin", "fingerprints")));
+
     private CommandSpec spec;
+
+    @Spec
+    void configure(CommandSpec command) {
+        spec = command;
+        command.usageMessage()
+                .commandListHeading("")
+                .sectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, SimCommand::formatCommands);
+    }
+
+    private static String formatCommands(CommandLine.Help help) {
+        Map<String, String> lines = new LinkedHashMap<>();
+        help.subcommands().forEach((name, command) -> {
+            UsageMessageSpec usage = command.commandSpec().usageMessage();
+            String summary = (usage.header().length > 0 ? usage.header() : usage.description())[0];
+            lines.put(name, String.format("  %-13s %s%n", name, summary));
+        });
+        StringBuilder text = new StringBuilder();
+        for (Map.Entry<String, List<String>> group : GROUPS) {
+            text.append(String.format("%n%s:%n", group.getKey()));
+            group.getValue().forEach(name -> text.append(lines.remove(name)));
+        }
+        return text + String.join("", lines.values());
+    }
 
     @Override
     public Integer call() {

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class ReplayCommandTest extends CommandTest {
@@ -70,6 +72,31 @@ class ReplayCommandTest extends CommandTest {
                 .contains("VIOLATED: no-stale-writes at ")
                 .contains("the replay is identical to the recording");
         assertThat(Files.size(file)).isLessThan(100_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            starters: [1]            | ''                       | ''             | all held
+            starters: []             | ''                       | ''             | nobody leads at the end
+            starters: [1], down: [3] | { at: 20ms, restart: 3 } | ''             | led at the same time for a while
+            starters: [1]            | ''                       | 'leader-at: { 90ms: 1 }' | NOT AS EXPECTED
+            """)
+    void replayEndsWithTheLastLineOfTheRun(String cluster, String faults, String expect, String words)
+            throws IOException {
+        Path scenario = Files.writeString(folder.resolve("exercise.yaml"), """
+                until: 100ms
+                cluster: { algorithm: bully, safety: classic, heartbeat: off, timeout: 2ms, %s }
+                faults: [%s]
+                expect: { %s }
+                """.formatted(cluster, faults, expect));
+        sim("run", scenario.toString(), "--lang", "en", "--record", file.toString());
+        String last = out.toString().lines().reduce("", (before, line) -> line);
+        assertThat(out.toString()).contains(words);
+
+        sim("replay", file.toString());
+
+        assertThat(out.toString()).contains("identical to the recording");
+        assertThat(out.toString().lines()).last().isEqualTo(last);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
+import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.shrink.ScenarioSimplifier;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.List;
@@ -58,6 +59,19 @@ class ScenarioRolesTest {
         assertThatThrownBy(() -> run(read(settings, fault, "")))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContainingAll("cluster.settings.", words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            roles      | [voter, voter, witness]
+            priorities | [1, 0, 0]
+            """)
+    void keyOutsideSettingsGetsAPointerToThem(String key, String value) {
+        assertThatThrownBy(() -> ScenarioYaml.read("roles", "cluster: { " + key + ": " + value + " }"))
+                .hasMessageContainingAll("under cluster.settings", "settings: { " + key + ": " + value + " }");
+        assertThatThrownBy(() -> ScenarioSource.find("two-servers-and-a-witness")
+                        .scenario(List.of(new ScenarioSetting(key, value))))
+                .hasMessageContaining("did you mean \"cluster.settings." + key + "\"?");
     }
 
     @Test
