@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,28 @@ class DeviceDayTest {
                         line.time(),
                         line.time().getDayOfMonth() * 100 + line.time().getHour()))
                 .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"24, tx-, true", "48, tx-, false", "48, '', false"})
+    void dailyExportsThatAreCutInUtcCountTheirLostSalesAndAnOverlapHasNone(int hours, String prefix, boolean loses)
+            throws IOException {
+        ImportedSales shop = new ImportedSales().copyAnswering(OtherDays.NEW);
+        List<Line> all = IntStream.range(0, 240)
+                .mapToObj(hour -> new Line(
+                        prefix.isEmpty() ? "" : prefix + hour,
+                        LocalDateTime.of(2026, 9, 1, 0, 30).plusHours(hour),
+                        10 + hour % 5))
+                .toList();
+        int reported = 0;
+
+        for (int end = hours; end <= all.size(); end += 24) {
+            shop.importFile(Form.TEXT, all.subList(end - hours, end), SHOP, SHOP);
+            reported += shop.newIdCount;
+        }
+
+        assertThat(reported).isEqualTo(loses ? all.size() - shop.sales.size() : 0);
+        assertThat(reported > 0).isEqualTo(loses);
     }
 
     @Test

@@ -32,6 +32,9 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
     /** The question that has stopped the last import, or null. */
     OtherDays.Question question;
 
+    /** How many lines with an unrecorded id of their own the last import says that it leaves out. */
+    int newIdCount;
+
     ImportedSales copyAnswering(OtherDays answer) {
         ImportedSales copy = new ImportedSales();
         copy.sales.putAll(sales);
@@ -137,6 +140,7 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
         }
         int before = sales.size();
         List<SaleRow> rows = upload.rows();
+        newIdCount = finder.newIdCount();
         for (SaleRow row : rows) {
             finder.selectSaleToRecord(row, false).ifPresent(sent -> {
                 Recorded sale = new Recorded(sent.id(), sent.date(), sent.store(), "", sent.amount(), false, Set.of());
@@ -145,6 +149,10 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
         }
         imports.put(upload.file().importId(), "file");
         assertThat(finder.changedCount()).isZero();
+        assertThat(lines)
+                .filteredOn(line -> !line.id().isEmpty() && !sales.containsKey(line.id()))
+                .as("the lines whose own ids are still not recorded")
+                .hasSize(newIdCount);
         assertThat(sales).hasSize(before + lines.size() - finder.sameCount() - finder.similarCount());
 
         return upload.summary().notes().stream().map(FileSummary.Note::word).toList();
