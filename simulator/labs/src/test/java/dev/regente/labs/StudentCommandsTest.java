@@ -102,7 +102,11 @@ class StudentCommandsTest {
         assertThat(shown.get(0)).contains("runs out at once").hasLineCount(1);
         assertThat(String.join("", shown).lines()).doesNotHaveDuplicates();
         assertThat(shown)
-                .anyMatch(part -> part.matches("(?s)\\S+ +1\\. .*") && !part.matches("(?s).*\\d+ of \\d+ points.*"));
+                .filteredOn(part -> part.contains("1. all start"))
+                .singleElement()
+                .asString()
+                .as("the result, before the total is printed")
+                .doesNotContainPattern("(?m)^\\d+ of \\d+ points");
     }
 
     @Test
