@@ -142,7 +142,6 @@ class ImportPageIT extends PagesFixture {
 
         upload("8.csv", sale.formatted("tx-b", "08 00:30"));
         browser.awaitText("#import .doubt", "embora seus ids não estejam registrados: 1", "Registrar estas também");
-        takePictures("import-new-ids");
         press("#import .doubt input");
 
         browser.awaitText("#import", "Registrar 1 venda");
