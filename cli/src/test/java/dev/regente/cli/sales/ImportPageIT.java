@@ -134,11 +134,11 @@ class ImportPageIT extends PagesFixture {
     void lineThatIsLeftOutAlthoughItsIdIsNewGetsAWarning() throws Exception {
         String sale = "id;Loja;Vendedor;Created (UTC);Valor\n%s;martins-1;45678901234;2024-05-%s;45,00\n";
         openImport();
-        // The return keeps the total that the other tests expect.
-        upload("7.csv", sale.formatted("tx-a", "07 15:00") + "tx-r;martins-1;45678901234;2024-05-07 16:00;-45,00\n");
+        upload("7.csv", sale.formatted("tx-a", "07 15:00"));
         browser.awaitText("#import .found", "7.csv");
         press("#import-record");
-        browser.awaitText("#import-status", "Vendas registradas: 2");
+        browser.awaitText("#import-status", "Vendas registradas: 1");
+        browser.awaitText("#total", "1.715,00");
 
         upload("8.csv", sale.formatted("tx-b", "08 00:30"));
         browser.awaitText("#import .doubt", "embora seus ids não estejam registrados: 1", "Registrar estas também");
@@ -146,6 +146,13 @@ class ImportPageIT extends PagesFixture {
 
         browser.awaitText("#import", "Registrar 1 venda");
         assertThat(browser.readText("#import")).doesNotContain("ficam de fora");
+
+        // The other tests expect the sample sales.
+        browser.awaitText("#import tbody", "7.csv");
+        press("#import tbody button");
+        browser.replaceFieldText("#import-reason", "teste");
+        browser.click("dialog .primary");
+        browser.awaitText("#total", "1.670,00");
     }
 
     @Test
