@@ -32,11 +32,20 @@ class VotingReportTest {
             REPLACES | 'regente node replace' also on node 2 | replacesLostDisk() also on node 2
             REPLACES_WITH_OTHERS_LOST | 'regente node replace --force' on one | replacesLostDiskRiskingRepeatedTokens() on one
             RESTORED_AMONG_TWO | 'regente node replace --force' on its | replacesLostDiskRiskingRepeatedTokens() on its
+            RESTORED_ONLY_VOTER | and run 'regente node replace --force' | and run the application with replacesLostDiskRisking
             REPLACES_AMONG_TWO | a newer list from node 2 | replacesLostDiskRiskingRepeatedTokens() on its
             """)
     void remedyForALostDiskFitsTheKindOfNode(Cause cause, String single, String named) {
         assertThat(describe(cause, TWO, false).description()).contains(single);
         assertThat(describe(cause, TWO, true).description()).contains(named);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESTORED_ONLY_VOTER", "EMPTY_ONLY_VOTER"})
+    void onlyVoterThatWaitsSaysHowToKeepTheLastCopy(Cause cause) {
+        assertThat(describe(cause, TWO, false).description())
+                .contains("may exist only on node 2", "'regente node force-alone' there")
+                .doesNotContainIgnoringCase("erase", "delete", " away");
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.regente.election.confirmation;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
+import dev.regente.election.protocol.ElectionMessage.Greeting;
+import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import java.util.List;
 import java.util.Set;
@@ -38,13 +40,30 @@ final class IgnoringVoters {
         return node.otherVoters().size() + 1 - list().size() >= node.quorum();
     }
 
-    void add(NodeId voter) {
+    /**
+     * Records whether a greeting shows that its sender ignores this disk.
+     *
+     * @param counts false if this disk is not admitted, or if the sender's may be no voter's any more
+     */
+    void onGreeting(NodeId from, Greeting greeting, boolean counts) {
+        boolean namesOtherDisk = greeting.knownIdentity() != 0 && greeting.knownIdentity() != node.identity();
+        boolean isReported = node.hasVote()
+                && node.otherVoters().contains(from)
+                && !node.settings().has(LegacyBehaviour.OVERLOOKS_MISSED_REPLACEMENT);
+        if (namesOtherDisk && counts && isReported) {
+            add(from);
+        } else {
+            remove(from);
+        }
+    }
+
+    private void add(NodeId voter) {
         if (peers.add(voter)) {
             node.startTimer(RECHECK, node.settings().timeoutNanos());
         }
     }
 
-    void remove(NodeId peer) {
+    private void remove(NodeId peer) {
         peers.remove(peer);
         disconnected.remove(peer);
     }

@@ -25,7 +25,11 @@ record PeerDiskChangeHandler(
             why = "the old disk still speaks";
         } else if (!admission.isAdmitted() && !admission.isRestoredFromCopy()) {
             why = "is new itself";
-            admission.handleLostDisk(from, isNewDisk, identity);
+            if (isNewDisk) {
+                // A new disk has relied on no vote of the peer's old one.
+                replaceDisk(from, identity);
+            }
+            admission.handleLostDisk(from);
         }
         if (why != null) {
             node.explain("refused-replace", "from", from, "reason", why);
@@ -34,7 +38,7 @@ record PeerDiskChangeHandler(
         }
         if (isNewDisk) {
             node.explain("replaced", "node", from);
-            admission.replacePeerDisk(from, identity);
+            replaceDisk(from, identity);
         } else if (boot >= TermRecord.Disk.LEAP) {
             handleRestoredDisk(from, boot);
         }
@@ -43,6 +47,26 @@ record PeerDiskChangeHandler(
         // LEAP above the stored term, so adding LEAP covers them all, unless the terms have jumped since the backup.
         long promised = voter.promisedTerm() + (admission.isRestoredFromCopy() ? TermRecord.Disk.LEAP : 0);
         outbox.send(from, new ReplaceAccepted(identity, boot, promised, lease));
+    }
+
+    /**
+     * Updates the disk identity that this node has recorded for a peer, if the peer's answer comes from a different
+     * disk. The answer can be trusted, because only an admitted disk sends it. This node may have missed the
+     * replacement of the peer's disk if its own disk was restored, or if it knows the peer only from the configuration.
+     */
+    void updateDiskIdentity(NodeId from, long identity, ReplaceAccepted answer) {
+        Long known = peers.findIdentity(from);
+        if (!admission.awaits(answer) || known == null || known == identity) {
+            return;
+        }
+        if (admission.isRestoredFromCopy() || peers.isKnownAsAdded(from)) {
+            replaceDisk(from, identity);
+        }
+    }
+
+    private void replaceDisk(NodeId peer, long identity) {
+        peers.replaceDisk(peer, identity);
+        listener.onDiskReplaced(peer);
     }
 
     /**

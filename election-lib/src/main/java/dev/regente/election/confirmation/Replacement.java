@@ -68,6 +68,10 @@ final class Replacement {
         protectsWrites = true;
     }
 
+    boolean protectsWrites() {
+        return protectsWrites;
+    }
+
     private boolean isRestoredFromCopy() {
         return voter.termRecord().disk().returned();
     }
@@ -132,7 +136,14 @@ final class Replacement {
 
     boolean hasEnoughAnswers() {
         boolean knowsEnough = knowsEveryTerm() && !mayLackWritesOfThirdVoter();
-        return running && (knowsEnough || (forced && accepted.size() + 1 >= node.quorum()));
+        return running && (knowsEnough || (forced && mayBeForced()));
+    }
+
+    /** If the survivors are too few for a majority, the other voters may not found a cluster either, so all survivors suffice. */
+    private boolean mayBeForced() {
+        boolean hasAllSurvivors = !accepted.isEmpty() && listSilentVoters().isEmpty();
+        return accepted.size() + 1 >= node.quorum()
+                || (hasAllSurvivors && node.enforces(Rule.NO_FOUNDING_AFTER_PROMISE));
     }
 
     /** Returns what a replacing or restored disk waits for. {@code newVoters} have said that their disks are new. */

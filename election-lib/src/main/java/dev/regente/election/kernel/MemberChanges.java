@@ -24,6 +24,10 @@ public interface MemberChanges {
      * Returns a message for an operator that says why the member list cannot be changed to {@code next} yet, or an
      * empty string if it can. Called on the leader. If the change then begins, the kernel gets the requests of
      * {@link #changed} before any further message, so the answer cannot be out of date.
+     *
+     * <p>There is one exception, with {@code protectsWritesOf}. If an observer gets a vote and makes the number of voters odd, the
+     * leader's kernel goes on with the present voters until a majority has stored the new list. Each majority of the
+     * present voters is then also one of the next.
      */
     default String whyNotYet(Roster next) {
         return "";

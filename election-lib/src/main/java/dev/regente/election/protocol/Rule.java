@@ -113,6 +113,13 @@ public enum Rule {
     NOTICE_ONLY_FOR_KNOWN_DISK(13),
     /** R13: a node that is refused does not greet the sender in return, because that would be refused again. */
     NO_GREETING_AFTER_REFUSAL(13),
+    /**
+     * R13: a replacement disk founds no cluster once a peer has promised a term. If a majority is lost, it can be forced
+     * instead, once all other voters have answered.
+     */
+    NO_FOUNDING_AFTER_PROMISE(13),
+    /** R13: a node that has other voters to ask adopts no peer's list in which it is the only voter. */
+    ONLY_VOTER_BY_OWN_LIST(13),
     /** R14: a change adds or removes one voter at most, so that each old majority shares a voter with each new one. */
     ONE_VOTER_AT_A_TIME(14),
     /**
@@ -129,6 +136,13 @@ public enum Rule {
     MEMBERS_TAKE_TERM(14),
     /** R14: a voter gives no vote to a candidate that has an older member list. */
     NO_VOTE_FOR_OLDER_MEMBERS(14),
+    /**
+     * R14: where writes are protected, a voter that makes the number of voters odd counts towards a commit only once a
+     * majority has stored the list that names it.
+     */
+    MEMBERS_STORED_BEFORE_COMMIT(14),
+    /** R14: where writes are protected, a vote counts only from a voter that has stored the candidate's member list. */
+    VOTE_WITH_SAME_MEMBERS(14),
     /**
      * R15: no node adopts a member list that cannot have evolved from its own, and a node whose disk has forgotten a
      * change stops.

@@ -40,6 +40,7 @@ import dev.regente.election.protocol.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,6 +86,73 @@ class ReconfigurationTest {
         leadWithStoredMembers();
         assertThat(change(voters(voters))).isEqualTo(refusal);
         assertThat(node.kernel.configuration().members()).isEqualTo(voters(refusal.isEmpty() ? voters : "1 2 3"));
+    }
+
+    private boolean hasAnnounced(String voters) {
+        return node.notices.stream()
+                .anyMatch(notice -> notice instanceof MembersChanged it
+                        && it.configuration().members().equals(voters(voters)));
+    }
+
+    /** Leads in term 2 with the support of all these voters, and then begins a change. */
+    private void beginChange(String before, String after, boolean protectsWrites) {
+        node.start(admitted().with(members(1, 0, before)).withAck(1, N3, 0));
+        if (protectsWrites) {
+            node.ask(new ElectionAsk.ProtectWrites());
+        }
+        int[] others = node.kernel.configuration().voters().stream()
+                .mapToInt(NodeId::number)
+                .filter(id -> id != 3)
+                .toArray();
+        long term = node.campaign(others);
+        IntStream.of(others).forEach(id -> node.receive(id, new VoteGranted(node.boot(), term)));
+        IntStream.of(others).forEach(id -> node.acknowledge(id, term));
+        assertThat(change(voters(after))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # before  | after     | protects writes | acknowledgements until it is announced
+            1 3       | 1 2 3     | true  | 1
+            1 2 3 4   | 1 2 3 4 5 | true  | 2
+            1 3       | 1 2 3     | false | 0
+            1 2 3     | 1 2 3 4   | true  | 0
+            1 2 3 4   | 1 2 3     | true  | 0
+            1 2 3     | 1 3       | true  | 0
+            """)
+    void thirdOrFifthVoterIsAnnouncedOnceAMajorityHasStoredIt(
+            String before, String after, boolean protectsWrites, int needed) {
+        beginChange(before, after, protectsWrites);
+        for (int acknowledged = 0; acknowledged <= 2; acknowledged++) {
+            assertThat(hasAnnounced(after)).as("after %d", acknowledged).isEqualTo(acknowledged == needed);
+            node.acknowledge(acknowledged % 2 + 1, 2);
+        }
+    }
+
+    @Test
+    void leaderThatWinsAgainAnnouncesItsUnfinishedChange() {
+        beginChange("1 3", "1 2 3", true);
+        node.ask(new ElectionAsk.TermFloor(5));
+        node.receive(1, new Marked(new Configuration.Id(2, 0), new VoteGranted(node.boot(), 6)));
+        assertThat(hasAnnounced("1 2 3")).isFalse();
+        node.receive(1, new VoteGranted(node.boot(), 6));
+        assertThat(hasAnnounced("1 2 3")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, false", "true, 1, true", "true, 2, false", "false, 0, true"})
+    void voteCountsOnlyWithTheSameListWhereWritesAreProtected(boolean protectsWrites, long version, boolean counts) {
+        node.start(admitted().with(members(1, 1, "1 2 3")).withAck(1, N3, 0));
+        if (protectsWrites) {
+            node.ask(new ElectionAsk.ProtectWrites());
+        }
+        VoteGranted vote = new VoteGranted(node.boot(), node.campaign(1));
+
+        List<Sent> sent = node.receive(1, new Marked(new Configuration.Id(1, version), vote));
+        assertThat(receivers(sent, Heartbeat.class).isEmpty()).isEqualTo(!counts);
+        if (!counts) {
+            assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).contains(1);
+        }
     }
 
     @Test

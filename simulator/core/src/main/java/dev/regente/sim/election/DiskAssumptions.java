@@ -1,6 +1,7 @@
 package dev.regente.sim.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.NonVoting;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
@@ -10,6 +11,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.scenario.Assumption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -156,6 +158,34 @@ final class DiskAssumptions implements Checker {
                 markDisksLost(disk + "does not know the longer lease of " + other);
             }
         }
+    }
+
+    /**
+     * Returns whether the newest list on any disk has one voter, which waits because its own disk is from before that list.
+     * Only an operator can tell it that no voter was added since (rule R13), so no leader is due.
+     */
+    static boolean hasOnlyVoterLostItsList(World world, AdmissionEvidence admissions) {
+        return world.nodes().stream()
+                .filter(node -> admissions.hasLostDisk(node) && isToldThatItIsAlone(node, world))
+                .anyMatch(node -> findNewestVoters(world).equals(Set.of(node)));
+    }
+
+    private static boolean isToldThatItIsAlone(NodeId node, World world) {
+        NonVoting obstacle =
+                world.isUp(node) && world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel
+                        ? kernel.findObstacle()
+                        : null;
+        return obstacle != null
+                && (obstacle.cause() == NonVoting.Cause.RESTORED_ONLY_VOTER
+                        || obstacle.cause() == NonVoting.Cause.EMPTY_ONLY_VOTER);
+    }
+
+    private static Set<NodeId> findNewestVoters(World world) {
+        return world.nodes().stream()
+                .flatMap(node -> readRecord(node, world).map(TermRecord::configuration).stream())
+                .max(Comparator.comparing(Configuration::id))
+                .map(newest -> Set.copyOf(newest.voters()))
+                .orElse(Set.of());
     }
 
     private void markDisksLost(String why) {

@@ -1,6 +1,7 @@
 package dev.regente.sim.election;
 
 import dev.regente.election.protocol.Rule;
+import dev.regente.sim.internal.EarlierRelease;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.EnumSet;
@@ -23,6 +24,13 @@ public final class LaterRules {
                     Rule.NOTICE_ONLY_FOR_KNOWN_DISK,
                     Rule.NO_GREETING_AFTER_REFUSAL,
                     Rule.LEASE_GRANTED_BEFORE_CHANGE));
+        }
+        if (EarlierRelease.V0_12.covers(cluster.settings())) {
+            rules.addAll(EnumSet.of(
+                    Rule.NO_FOUNDING_AFTER_PROMISE,
+                    Rule.ONLY_VOTER_BY_OWN_LIST,
+                    Rule.MEMBERS_STORED_BEFORE_COMMIT,
+                    Rule.VOTE_WITH_SAME_MEMBERS));
         }
         return rules;
     }

@@ -112,6 +112,19 @@ class CombinedFeaturesTest {
                           - { at: 4s, match: MEMBERS any->3, do: drop, for: 200ms }
                         """),
                 new Case(
+                        "the former only voter is restored, and first reaches the removed node",
+                        Rule.ONLY_VOTER_BY_OWN_LIST,
+                        "leader-within-bound",
+                        "nodes: 3",
+                        """
+                        faults:
+                          - { at: 0s, members: [1, 2] }
+                          - { at: 2s, members: [1] }
+                          - { at: 4s, members: [1, 3] }
+                          - { at: 6s, cut: 1--3, for: 3s }
+                          - { at: 6s, restore: 1, to: 5s ago }
+                        """),
+                new Case(
                         "a node is removed, restored and added again",
                         Rule.ASK_AGAIN_AFTER_CHANGE,
                         "agreed-leader",

@@ -71,7 +71,7 @@ class ElectionMutantsTest {
         removed.add(Rule.DAMPED_RETURN);
         // NonVotingNodeTest has this one, which shows only after minutes.
         removed.add(Rule.PRE_VOTE_ONLY_IF_VOTING);
-        // CombinedFeaturesTest has a scenario for each of these.
+        // CombinedFeaturesTest, AdmissionTest or LossesDuringAChangeTest has a case for each of these.
         removed.addAll(LaterRules.of(Scenario.Cluster.DEFAULT.withSetting(LibrarySettings.LEGACY_0_9, "true")));
         assertThat(removed).containsExactlyInAnyOrder(Rule.values());
         assertThat(Arrays.stream(Rule.values()).mapToInt(Rule::number).distinct())

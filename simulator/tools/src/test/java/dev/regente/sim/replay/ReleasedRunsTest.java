@@ -63,7 +63,8 @@ class ReleasedRunsTest {
                 "0.11/ignored-roles",
                 "0.11/late-admission",
                 "0.11/ring-leader-returns",
-                "0.11/slow-link-and-late-messages"
+                "0.11/slow-link-and-late-messages",
+                "0.12/only-voter-by-a-removed-node"
             })
     void recordedRunReplays(String name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
