@@ -511,6 +511,11 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         return log;
     }
 
+    /** Returns the voters by which this replica counts majorities. */
+    public List<NodeId> voters() {
+        return state.roster.voters();
+    }
+
     /** Returns the last index that this node published as committed. */
     public long publishedIndex() {
         return state.publishedIndex();

@@ -14,9 +14,11 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -28,6 +30,11 @@ final class ServerProcesses implements Checker {
     private static final long POLL_NANOS = 20_000_000;
     /** How long the operator watches a node wait, while all nodes run, before forcing its replacement. */
     private static final long PATIENCE_NANOS = 1_000_000_000;
+
+    private static final Set<NonVoting.Cause> ENDED_BY_FORCE = EnumSet.of(
+            NonVoting.Cause.RESTORED_AMONG_TWO,
+            NonVoting.Cause.REPLACES_AMONG_TWO,
+            NonVoting.Cause.RESTORED_ONLY_VOTER);
 
     private final Simulation simulation;
     private final long lastFaultNanos;
@@ -120,7 +127,7 @@ final class ServerProcesses implements Checker {
         NonVoting obstacle = election.findObstacle();
         NonVoting.Cause cause = obstacle == null ? null : obstacle.cause();
         boolean mayVote = obstacle == null && election.hasVote();
-        if (cause != NonVoting.Cause.RESTORED_AMONG_TWO && cause != NonVoting.Cause.REPLACES_AMONG_TWO) {
+        if (!ENDED_BY_FORCE.contains(cause)) {
             advisedToForceSince.remove(node);
         } else if (isTimeToForce(node)) {
             replacements.put(node, new ElectionAsk.Replace(true));

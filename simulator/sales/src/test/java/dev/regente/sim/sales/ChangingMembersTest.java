@@ -29,6 +29,15 @@ class ChangingMembersTest {
         check(seed -> SalesScenarios.nodesWithOtherMembers(SalesScenarios.nodesInSwarm(5, seed, Choices.seeded(seed))));
     }
 
+    /** A removal commits an entry at once, while three earlier ones wait for the application of a slow node. */
+    @Test
+    void entryThatAChangeCommitsOvertakesNoEarlierOne() {
+        long seed = 913_406_013;
+        GeneratedRun.check(
+                new SalesNodeSystem(),
+                SalesScenarios.nodesWithOtherMembers(SalesScenarios.nodesInSwarm(5, seed, Choices.seeded(seed))));
+    }
+
     private static void check(LongFunction<Scenario> scenarios) {
         for (long seed : Seeds.of(USUAL, 200)) {
             GeneratedRun.check(new SalesNodeSystem(), scenarios.apply(seed));

@@ -9,8 +9,6 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.run.SystemRun;
-import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
@@ -19,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -31,34 +28,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** No acknowledged sale is lost or doubled, and the shop sells again, when a disk is restored or lost while the members change. */
 @Tag("slow")
 class LostDisksTest {
-    private record Mutant(Consumer<SalesNodesSimulation> removeCure) implements SystemUnderTest {
-        @Override
-        public String name() {
-            return "sales-nodes";
-        }
-
-        @Override
-        public String description() {
-            return "sales nodes with a defect";
-        }
-
-        @Override
-        public SystemRun open(Scenario scenario) {
-            SalesNodesSimulation simulation = new SalesNodesSimulation(scenario, Set.of());
-            removeCure.accept(simulation);
-            return simulation;
-        }
-
-        /** Returns the first property that the generator shows to be violated. */
-        String findViolation() {
-            return LongStream.rangeClosed(1, 200)
-                    .mapToObj(seed -> new ScenarioRun(this, SalesScenarios.nodesWithOtherMembersAndLostDisks(seed))
-                            .runUnhashed(Choices.seeded(seed), List.of()))
-                    .flatMap(outcome -> outcome.violations().stream())
-                    .map(Violation::property)
-                    .findFirst()
-                    .orElse("none");
-        }
+    /** Returns the first property that the generator shows to be violated. */
+    private static String findViolation(SalesNodeMutant mutant) {
+        return LongStream.rangeClosed(1, 200)
+                .mapToObj(seed -> new ScenarioRun(mutant, SalesScenarios.nodesWithOtherMembersAndLostDisks(seed))
+                        .runUnhashed(Choices.seeded(seed), List.of()))
+                .flatMap(outcome -> outcome.violations().stream())
+                .map(Violation::property)
+                .findFirst()
+                .orElse("none");
     }
 
     @Test
@@ -101,21 +79,11 @@ class LostDisksTest {
         "an observer with a replaced disk that has missed two changes is not stale, 500001507",
         "nor is a removed node, 500003199",
         "nor a voter that has missed its removal, 510005505",
-        "nor one that has caught up since it compared the lists, 223171845"
+        "nor one that has caught up since it compared the lists, 223171845",
+        "a third voter counts only once another node has the list that names it, 187661327"
     })
     void runThatHasFoundADefect(String story, long seed) {
         GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodesWithOtherMembersAndLostDisks(seed));
-    }
-
-    /**
-     * A known failure, which {@code recovery.md} lists. A leader with a slow disk commits a sale with a third voter before
-     * any other node has the list that names that voter. Its disk is then restored, and the operator has to force it.
-     */
-    @Test
-    void forcedDiskOfTwoVotersLosesASaleThatOnlyAnObserverHas() {
-        Scenario scenario = SalesScenarios.nodesWithOtherMembersAndLostDisks(187_661_327);
-        assertThat(new ScenarioRun(new SalesNodeSystem(), scenario).run().firstFailure())
-                .startsWith("Agreement");
     }
 
     @Test
@@ -145,14 +113,13 @@ class LostDisksTest {
 
     @Test
     void salesAreLostIfOneOfTwoVotersDoesNotWait() {
-        assertThat(new Mutant(simulation -> simulation.protectsWrites = false).findViolation())
+        assertThat(findViolation(new SalesNodeMutant(simulation -> simulation.protectsWrites = false)))
                 .isIn("Agreement", "NoLoss", "NotTruncated", "Linearizable");
     }
 
     @Test
     void nodeThatIsAddedAgainStaysOutIfItDoesNotAskAgain() {
-        assertThat(new Mutant(simulation -> simulation.removedElectionRules.add(Rule.ASK_AGAIN_AFTER_CHANGE))
-                        .findViolation())
+        assertThat(findViolation(SalesNodeMutant.without(Rule.ASK_AGAIN_AFTER_CHANGE)))
                 .isIn("Agreed", "Converged");
     }
 
@@ -177,7 +144,7 @@ class LostDisksTest {
                 .mapToObj(seed -> ScenarioYaml.read("empty", yaml + "seed: " + seed + "\n"))
                 .toList();
         scenarios.forEach(scenario -> GeneratedRun.check(new SalesNodeSystem(), scenario));
-        Mutant mutant = new Mutant(simulation -> simulation.removedElectionRules.add(Rule.ABOVE_TERMS_OF_OTHER_LISTS));
+        SalesNodeMutant mutant = SalesNodeMutant.without(Rule.ABOVE_TERMS_OF_OTHER_LISTS);
         assertThat(scenarios)
                 .flatExtracting(each -> new ScenarioRun(mutant, each).run().violations())
                 .extracting(Violation::property)

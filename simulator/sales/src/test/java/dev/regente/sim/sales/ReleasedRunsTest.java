@@ -13,7 +13,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs of sales nodes that a release recorded replay to the last event. */
 class ReleasedRunsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"0.11/removal-beside-a-lagging-follower", "0.11/restore-after-a-replacement"})
+    @ValueSource(
+            strings = {
+                "0.11/removal-beside-a-lagging-follower",
+                "0.11/restore-after-a-replacement",
+                "0.12/entry-overtakes-on-a-slow-node",
+                "0.12/third-voter-commits-at-once",
+                "0.12/vote-with-an-older-list"
+            })
     void recordedRunReplays(String name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
             RunFile recorded = RunFile.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
