@@ -104,8 +104,11 @@ record DiskReplacement(Election election, Findings findings, boolean force, Prin
                 }
                 if (waited >= CONNECT_WAIT_MILLIS
                         && (!listVoters().contains(selfId()) || listVoters().size() == 1)) {
+                    // A node that waits to be added has met a member, whose voters lack it.
+                    boolean isOutside = !listVoters().contains(selfId())
+                            && election.votingState().kind() == VotingState.Kind.OUTSIDE_CLUSTER;
                     return reportFailure(
-                            reason.isEmpty()
+                            reason.isEmpty() || isOutside
                                     ? LogPhrases.formatNode(selfId())
                                             + " is not a voter, so there is nothing to replace. Start it"
                                             + " without 'replace'; to make it a voter, run 'regente node add'"

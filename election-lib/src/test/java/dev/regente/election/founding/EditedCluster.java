@@ -88,6 +88,8 @@ final class EditedCluster {
 
     FoundingInvariants invariants = new FoundingInvariants(this);
     boolean foundsOnlyWithAll;
+    /** The machines whose settings declare each new disk a replacement, even if they have lost nothing. */
+    Set<Integer> declaresReplacement = Set.of();
     /** How many reports have arrived. */
     long reports;
 
@@ -118,17 +120,28 @@ final class EditedCluster {
         if (kind == Kind.DISKLESS) {
             disks.put(machine, new Disk(-random.nextLong(1, Long.MAX_VALUE), kind.disk));
         }
-        // Only the first machines of a restored cluster have the backup.
         disks.computeIfAbsent(
-                machine,
-                any -> new Disk(
-                        random.nextLong(2, Long.MAX_VALUE), now == 0 ? kind.disk : FoundingSettings.Disk.ORDINARY));
+                machine, any -> new Disk(random.nextLong(2, Long.MAX_VALUE), declareDisk(machine, peers)));
         EditedNode node = new EditedNode(this, machine, peers, joins);
         running.put(machine, node);
         node.start();
         if (kind == Kind.NAMED_ELECTIONS) {
             after(random.nextBoolean() ? 0 : random.nextLong(3 * SECOND), node::openSecondElection);
         }
+    }
+
+    /** Only the first machines of a restored cluster have the backup, and a replacement never founds a cluster alone. */
+    private FoundingSettings.Disk declareDisk(int machine, List<Integer> peers) {
+        if (now == 0 && kind.disk != FoundingSettings.Disk.ORDINARY) {
+            return kind.disk;
+        } else if (!declaresReplacement.contains(machine) || peers.size() == 1) {
+            return FoundingSettings.Disk.ORDINARY;
+        }
+        note(machine + " declares a replacement");
+        if (now > 0 && !wiped.contains(machine)) {
+            reached.add("added as a replacement");
+        }
+        return FoundingSettings.Disk.REPLACEMENT;
     }
 
     void stop(int machine) {
