@@ -265,17 +265,94 @@ class LeaseRulesTest {
         assertThat(kernel.leader()).isEqualTo(N1);
     }
 
-    @Test
-    void lateAnswerOlderThanAHeartbeatChangesNothingUnlessItWasAskedForLater() {
+    /** Request 1 was sent before the heartbeat. If request 2 shows the older row, the store was restored from a backup. */
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void lateAnswerOlderThanAHeartbeatChangesNothingUnlessItWasAskedForLater(long answered, boolean follows) {
         kernel.on(new Event.LinkUp<>(N1), effects);
         receive(1, new HoldsRow(held(1, 5, 7), 0));
         fire("REGISTER-ANSWER");
         fire("REGISTER-ANSWER");
         clear();
+        receive(REGISTER, new RowAnswer(answered, free(4, 6)));
+        assertThat(kernel.leader()).isEqualTo(follows ? N1 : null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readThatAHeartbeatHasOvertakenIsNotRepeated(boolean isLate) {
+        kernel.on(new Event.LinkUp<>(N1), effects);
+        receive(1, new HoldsRow(held(1, 5, 7), 0));
+        if (isLate) {
+            fire("REGISTER-ANSWER");
+        }
+        clear();
         receive(REGISTER, new RowAnswer(1, free(4, 6)));
-        assertThat(kernel.leader()).isEqualTo(N1);
-        receive(REGISTER, new RowAnswer(2, free(4, 6))); // the register was restored from a backup
+        assertThat(effects.published()).isEmpty();
+        assertThat(sent()).isEmpty();
+        assertThat(effects.timers()).doesNotContainKey("REGISTER-ANSWER");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3})
+    void candidateWhoseWriteIsRefusedFollowsTheHolderHoweverLateTheAnswer(int repeatedReads) {
+        answer(free(4, 9));
+        for (int i = 0; i < repeatedReads; i++) {
+            fire("REGISTER-ANSWER");
+        }
+        receive(REGISTER, new RowAnswer(2, held(1, 5, 10)));
+        assertThat(effects.published()).containsExactly(new LeaderChanged(N1, 5, true, "hearsay"));
+        assertThat(effects.timers()).doesNotContainKey("REGISTER-TAKE");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 6", "1, 5"})
+    void candidateThatWaitsForALeasePollsAndFollowsAnActiveHolder(int holder, long term) {
+        followNode1();
+        kernel.on(new Event.LinkDown<>(N1), effects);
+        answer(held(1, 5, 8));
         assertThat(kernel.leader()).isNull();
+        fire("REGISTER-LOOK");
+        assertThat(sent()).containsExactly(change(3, held(1, 5, 8), null));
+        answer(held(holder, term, 9));
+        assertThat(kernel.leader()).isEqualTo(NodeId.of(holder));
+        assertThat(effects.timers()).doesNotContainKey("REGISTER-TAKE");
+    }
+
+    @Test
+    void candidateThatWaitsForALeaseTakesAReleasedRowAtItsNextPoll() {
+        answer(new RegisterRow(4, null, 99, 0));
+        fire("REGISTER-LOOK");
+        answer(free(5, 2));
+        assertThat(sent()).containsExactly(change(3, free(5, 2), held(3, 6, 3)));
+    }
+
+    /** Version 8 may be the last renewal of a dead leader, which had no time to report it. */
+    @ParameterizedTest
+    @EnumSource(names = {"TOKENS", "LEASED"})
+    void leaderThatWasGivenUpIsFollowedAgainOnlyIfItGoesOnRenewing(SafetyLevel level) {
+        clear();
+        kernel = started(level);
+        followNode1();
+        kernel.on(new Event.Asked<>(new ElectionAsk.Eligible(false, "drained")), effects);
+        kernel.on(new Event.LinkDown<>(N1), effects);
+        clear();
+        for (int version : List.of(8, 8, 9, 9, 10)) {
+            fire("REGISTER-LOOK");
+            answer(held(1, 5, version));
+            assertThat(kernel.leader()).isEqualTo(version > 8 ? N1 : null);
+        }
+        assertThat(effects.published()).containsExactly(new LeaderChanged(N1, 5, true, "hearsay"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90, 30", "30000, 166", "0, 166"})
+    void followerPollsByTheShorterLease(long holdersMillis, long pollMillis) {
+        startBesideHolderWithLease(holdersMillis);
+        answer(held(1, 5, 7));
+        assertThat(effects.timers()).containsEntry("REGISTER-LOOK", pollMillis);
+        fire("REGISTER-LOOK");
+        assertThat(effects.timers()).containsEntry("REGISTER-LOOK", pollMillis);
     }
 
     @ParameterizedTest
@@ -325,6 +402,13 @@ class LeaseRulesTest {
     @ParameterizedTest
     @CsvSource({"30000, 30000", "200, 200", "0, 500"})
     void waitIsTheLeaseOfTheHolderIfTheRowTellsIt(long holdersMillis, long waitMillis) {
+        startBesideHolderWithLease(holdersMillis);
+        followNode1();
+        kernel.on(new Event.LinkDown<>(N1), effects);
+        assertThat(effects.timers()).containsEntry("REGISTER-TAKE", waitMillis);
+    }
+
+    private void startBesideHolderWithLease(long holdersMillis) {
         clear();
         Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
         kernel = new LeaseKernel(
@@ -337,9 +421,6 @@ class LeaseRulesTest {
                         Long.MAX_VALUE,
                         Set.of()));
         kernel.on(new Event.Started<>(Restored.NOTHING, 3), effects);
-        followNode1();
-        kernel.on(new Event.LinkDown<>(N1), effects);
-        assertThat(effects.timers()).containsEntry("REGISTER-TAKE", waitMillis);
     }
 
     @Test
@@ -375,6 +456,28 @@ class LeaseRulesTest {
         assertThat(sent()).containsExactly(change(2, held(1, 5, 7), held(3, 6, 8)));
         answer(held(1, 5, 8)); // the leader had renewed it before it died, and told nobody
         assertThat(sent()).containsExactly(change(3, held(1, 5, 8), held(3, 6, 9)));
+    }
+
+    @Test
+    void atLevelTokensACandidateGivesWayToALeaderThatGoesOnRenewing() {
+        clear();
+        kernel = started(SafetyLevel.TOKENS);
+        followNode1();
+        kernel.on(new Event.LinkDown<>(N1), effects);
+        answer(held(1, 5, 8));
+        answer(held(1, 5, 9));
+        assertThat(sent()).isEmpty();
+        assertThat(kernel.leader()).isEqualTo(N1);
+    }
+
+    @Test
+    void renewalThatIsStoredAfterTheAnnouncedReleaseDoesNotStopTheSuccessor() {
+        followNode1();
+        receive(1, new ReleasesRow(free(5, 9), N3));
+        answer(held(1, 5, 7));
+        answer(held(1, 5, 8));
+        assertThat(kernel.leader()).isNull();
+        assertThat(sent()).containsExactly(change(4, held(1, 5, 8), held(3, 6, 12)));
     }
 
     @Test
