@@ -1,0 +1,90 @@
+package dev.regente.sim.leasestore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sim.leasestore.Verdict.Excuse;
+import dev.regente.support.Seeds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * With a lease store, every instance names the leader in time, a failover takes as long as the manual says, and at rest
+ * nothing changes and few requests are sent. The runs leave out the list of candidates, named elections, and stores that
+ * lose commits.
+ */
+class LeaseStoreViewsTest {
+    private static final int[] SEEDS = Seeds.of(150, 10_000);
+
+    @Test
+    void everyInstanceKnowsWhoLeads() {
+        List<String> misses = new ArrayList<>();
+        Map<String, Integer> counts = new TreeMap<>();
+        for (int seed : SEEDS) {
+            Verdict verdict = StoreRun.judge(seed);
+            if (!verdict.misses.isEmpty()) {
+                misses.add("seed " + seed + ": " + verdict.misses + " with " + verdict.traits);
+            }
+            verdict.traits.forEach(trait -> counts.merge(trait, 1, Integer::sum));
+            verdict.excuses.forEach(excuse -> counts.merge(excuse.name(), 1, Integer::sum));
+        }
+        System.out.println(SEEDS.length + " runs: " + counts);
+
+        assertThat(misses).isEmpty();
+        for (Excuse excuse : Excuse.values()) {
+            assertThat(counts.getOrDefault(excuse.name(), 0))
+                    .as("runs with %s", excuse)
+                    .isLessThanOrEqualTo(2 + (int) (excuse.mostPercent * SEEDS.length / 100));
+        }
+        assertThat(counts.get("rest")).isGreaterThan(SEEDS.length * 9 / 10);
+        for (String trait : List.of(
+                "ALL connections",
+                "NONE connections",
+                "SOME connections",
+                "defaults of Kubernetes",
+                "defaults of a database",
+                "unequal leases",
+                "SLOW store",
+                "JITTER store",
+                "fault OUTAGE",
+                "failover after KILL",
+                "failover after STOP",
+                "failover after TRANSFER")) {
+            assertThat(counts.getOrDefault(trait, 0)).as("runs with %s", trait).isGreaterThan(SEEDS.length / 50);
+        }
+    }
+
+    @Test
+    void instancesOfTwoReleasesShareARow() {
+        for (int seed : Seeds.of(40, 2_000)) {
+            assertThat(StoreRun.judge(seed, node -> (node.number() + seed) % 2 == 0).misses)
+                    .as("seed %d", seed)
+                    .noneMatch(miss -> miss.matches("(S1|S2|L1|violation): .*"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, another instance leads after",
+        "13, names the leader after",
+        "30, changes at rest",
+        "43, names the killed leader again",
+        "408, names a dead leader for good",
+        "2266, requests at rest"
+    })
+    void checksFindTheDefectsOfRelease012(int seed, String miss) {
+        assertThat(StoreRun.judge(seed, node -> true).misses).anyMatch(each -> each.contains(miss));
+        assertThat(StoreRun.judge(seed).misses).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {254, 2675, 4139, 7555, 7966, 9278, 10601, 12870, 15378, 34401})
+    void seedThatFoundADefectPasses(int seed) {
+        assertThat(StoreRun.judge(seed).misses).isEmpty();
+    }
+}

@@ -1,0 +1,276 @@
+package dev.regente.sim.leasestore;
+
+import static dev.regente.sim.election.ElectionProgram.PART;
+import static dev.regente.sim.leasestore.Deployment.MILLI;
+import static dev.regente.sim.leasestore.Deployment.NEVER;
+import static dev.regente.sim.leasestore.Deployment.SECOND;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Conditions;
+import dev.regente.sim.core.Latency;
+import dev.regente.sim.core.Program;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.election.NominationAlgorithm;
+import dev.regente.sim.election.SimulatedLeaseStore;
+import dev.regente.sim.leasestore.Deployment.Connections;
+import dev.regente.sim.leasestore.Deployment.Ending;
+import dev.regente.sim.leasestore.Deployment.Instance;
+import dev.regente.sim.leasestore.Verdict.Excuse;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** One run of a {@link Deployment}, in four phases: faults, the wait for a leader, the end of that leader, and rest. */
+final class StoreRun implements Program {
+    private final Verdict verdict = new Verdict();
+    private final Draw draw;
+    private final Deployment deployment;
+    private final Simulation simulation;
+    private final StoreFaults faults;
+    private final ViewChecker views;
+
+    private StoreRun(long seed, Predicate<NodeId> runsRelease012) {
+        draw = new Draw(seed);
+        deployment = new Deployment(draw, runsRelease012);
+        Conditions conditions = Conditions.calm(deployment.store.number())
+                .with(new Conditions.Network(new Latency.Uniform(MILLI / 10, MILLI), 0, 0, 0, SECOND, false))
+                .with(new Conditions.Storage(Latency.fixed(MILLI / 10), true))
+                .with(new Conditions.Clocks(draw.oneIn(4) ? 9_000_000 : 0, SECOND));
+        simulation = new Simulation(conditions, this, Choices.unrecorded(seed)).withoutFingerprint();
+        faults = new StoreFaults(deployment, simulation, draw);
+        views = new ViewChecker(deployment, simulation, verdict);
+        simulation.watch(views);
+    }
+
+    static Verdict judge(long seed) {
+        return judge(seed, node -> false);
+    }
+
+    static Verdict judge(long seed, Predicate<NodeId> runsRelease012) {
+        StoreRun run = new StoreRun(seed, runsRelease012);
+        run.verdict.traits.addAll(run.deployment.traits());
+        run.runPhases();
+        run.views.endTiming();
+        run.simulation.violations().forEach(each -> run.verdict.misses.add("violation: " + each));
+        return run.verdict;
+    }
+
+    /** Allows for clocks that are off by 1 %. */
+    static long withDrift(long nanos) {
+        return nanos * 103 / 100;
+    }
+
+    @Override
+    public List<Part<?>> parts(NodeId node) {
+        if (node.equals(deployment.store)) {
+            return List.of(new Part<>(PART, new SimulatedLeaseStore(node)));
+        }
+        Instance instance = deployment.instance(node);
+        instance.process = new QueuedCandidate(deployment, instance, simulation, draw);
+        return List.of(new Part<>(PART, instance.process));
+    }
+
+    @Override
+    public List<NodeId> connections(NodeId node, List<NodeId> all) {
+        return node.equals(deployment.store) ? List.of() : deployment.instance(node).peers;
+    }
+
+    @Override
+    public boolean keepsOnlyLast(String part, String store) {
+        return true;
+    }
+
+    private void runPhases() {
+        faults.schedule(() -> views.leader);
+        faults.drawn.stream().distinct().forEach(kind -> verdict.traits.add("fault " + kind));
+        runFor(faults.endNanos);
+        views.beginTiming();
+        if (!awaitLeaderAbove(0)) {
+            return;
+        }
+        runFor(draw.between(0, draw.pick(1, 1, 3) * deployment.longestLease));
+        Instance old = views.leader;
+        if (old != null && views.isWell(old) && deployment.ending != Ending.NOTHING) {
+            List<Instance> heirs = deployment.instances.stream()
+                    .filter(each -> !each.equals(old) && views.isWell(each))
+                    .filter(each -> each.process.kernel.whyIneligible() == null)
+                    .toList();
+            if (!heirs.isEmpty()) {
+                judgeFailover(old, heirs);
+            } else if (deployment.ending == Ending.KILL) {
+                judgeKillWithoutHeir(old);
+                return;
+            }
+        }
+        runFor(Math.max(0, blockedUntil() - simulation.now()) + 2 * deployment.longestLease + 4 * deployment.timeout);
+        judgeRest();
+    }
+
+    private void runFor(long nanos) {
+        long end = simulation.now() + nanos;
+        simulation.at(end, world -> {});
+        while (simulation.step(end)) {
+            // The checker sees each step.
+        }
+    }
+
+    private long blockedUntil() {
+        return deployment.instances.stream()
+                .mapToLong(deployment::blockedUntil)
+                .max()
+                .orElseThrow();
+    }
+
+    /** Returns whether a request may still hang or wait to be repeated, or the leader may not know of a deletion. */
+    private boolean isFaultFelt() {
+        long now = simulation.now();
+        return now < blockedUntil()
+                || now < faults.deletionEndNanos
+                || deployment.instances.stream().anyMatch(each -> now < each.outageEnd + deployment.timeout);
+    }
+
+    private long boundOfL1() {
+        return 16 * deployment.timeout + 2 * deployment.longestLease;
+    }
+
+    private boolean awaitLeaderAbove(long token) {
+        long deadline = simulation.now() + boundOfL1();
+        while (views.leader == null || !views.isWell(views.leader) || views.leader.process.kernel.token() <= token) {
+            if (!simulation.step(deadline)) {
+                verdict.misses.add("L1: no leader");
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isConnected() {
+        return deployment.connections == Connections.ALL && !faults.hasLastingCut;
+    }
+
+    private boolean endsInCrash() {
+        return deployment.ending == Ending.KILL || deployment.ending == Ending.POWER_CUT;
+    }
+
+    private void judgeFailover(Instance old, List<Instance> heirs) {
+        Instance successor = heirs.get(draw.below(heirs.size()));
+        boolean isTransfer = deployment.ending == Ending.TRANSFER;
+        if (isTransfer && !isConnected()) {
+            return;
+        }
+        long began = simulation.now();
+        long token = views.highestToken;
+        boolean isFaultFelt = isFaultFelt();
+        long bound = isFaultFelt ? boundOfL1() : computeFailoverBound(old);
+        boolean mayBeSlow = 4 * deployment.slowestAnswer > deployment.timeout || isFaultFelt;
+        boolean allHear = heirs.stream().allMatch(views::hearsLeader);
+        endLeader(old, successor);
+        if (isTransfer) {
+            runFor(2 * MILLI);
+            if (old.process.kernel.token() == token) {
+                // The transfer was refused, because the successor's connection is not yet back.
+                return;
+            }
+        }
+        if (!awaitLeaderAbove(token)) {
+            return;
+        }
+        verdict.traits.add(isFaultFelt ? "failover beside a fault" : "failover after " + deployment.ending);
+        long took = simulation.now() - began;
+        if (took > bound && endsInCrash() && isConnected() && !deployment.isLeased && !allHear) {
+            verdict.excuses.add(Excuse.NOMINEE_WAITS_FOR_LEASE);
+            bound += withDrift(old.lease);
+        }
+        if (took > bound
+                && deployment.algorithm == NominationAlgorithm.RING
+                && deployment.connections != Connections.NONE) {
+            verdict.excuses.add(Excuse.RING_WAITS_FOR_LAP);
+            bound += withDrift(2 * deployment.timeout);
+        }
+        verdict.demandWithin(took, bound, "another instance leads");
+        if (isTransfer && !successor.equals(views.leader)) {
+            verdict.demand(mayBeSlow, "another instance than the successor leads");
+            verdict.excuses.add(Excuse.OTHER_SUCCESSOR);
+        }
+    }
+
+    private void endLeader(Instance old, Instance successor) {
+        if (endsInCrash()) {
+            views.expectKill();
+        }
+        switch (deployment.ending) {
+            case KILL, POWER_CUT -> simulation.crash(old.id, deployment.ending == Ending.POWER_CUT);
+            case STOP -> simulation.ask(old.id, PART, new ElectionAsk.Close());
+            case STEP_DOWN -> simulation.ask(old.id, PART, new ElectionAsk.StepDown(NEVER / 4, "asked"));
+            default -> simulation.ask(old.id, PART, new ElectionAsk.HandOff(successor.id));
+        }
+    }
+
+    /** Returns the manual's time for a failover, plus its requests and turns. */
+    private long computeFailoverBound(Instance old) {
+        long silence = deployment.connections == Connections.NONE ? 0 : deployment.timeout;
+        // A node whose own leadership has just ended polls after one timeout.
+        long poll = isConnected() ? 0 : Math.max(deployment.longestLease / 3, deployment.timeout) + silence;
+        long lease = isConnected() && !deployment.isLeased ? 0 : old.lease;
+        long wait =
+                switch (deployment.ending) {
+                    case KILL -> lease;
+                    case POWER_CUT -> lease + silence;
+                    // A release behind an open renewal takes two more requests.
+                    default -> 3 * deployment.slowestAnswer;
+                };
+        return withDrift(poll + wait + 3 * deployment.slowestAnswer + deployment.timeout / 4 + 20 * MILLI);
+    }
+
+    /** Nobody may lead, so the survivors must come to name nobody, and keep to that. */
+    private void judgeKillWithoutHeir(Instance old) {
+        endLeader(old, null);
+        runFor(3 * deployment.longestLease + 4 * deployment.timeout);
+        if (views.leader != null) {
+            // A pause had put off the end of a step-down.
+            return;
+        }
+        long changes = views.changes;
+        runFor(3 * deployment.longestLease);
+        verdict.demand(views.changes == changes, "a view changes although nobody may lead");
+        for (Instance each : deployment.instances) {
+            if (views.isWell(each)) {
+                verdict.traits.add("survivor that may not lead");
+                verdict.demand(each.process.kernel.leader() == null, each.id + " names a dead leader for good");
+            }
+        }
+    }
+
+    private void judgeRest() {
+        List<Instance> well =
+                deployment.instances.stream().filter(views::isWell).toList();
+        long[] requests = well.stream().mapToLong(each -> each.process.requests).toArray();
+        long changes = views.changes;
+        long window = 3 * deployment.longestLease;
+        runFor(window);
+        views.observe();
+        if (views.leader == null || views.changes > changes) {
+            verdict.misses.add("the leader or a view changes at rest");
+            return;
+        }
+        verdict.traits.add("rest");
+        for (int i = 0; i < well.size(); i++) {
+            long sent = well.get(i).process.requests - requests[i];
+            long most = computeMostRequests(well.get(i), window);
+            verdict.demand(sent <= most, well.get(i).id + " sends " + sent + " requests at rest instead of " + most);
+        }
+    }
+
+    /** The leader renews, a follower that hears it sends nothing, and any other polls by the shorter lease. */
+    private long computeMostRequests(Instance instance, long window) {
+        Instance leader = views.leader;
+        if (instance.peers.contains(leader.id) && views.hearsLeader(instance)) {
+            return 0;
+        }
+        long interval = instance.equals(leader)
+                ? deployment.renewalInterval(leader)
+                : Math.min(instance.lease, leader.lease) / 3;
+        return 1 + window * 104 / 100 / interval;
+    }
+}
