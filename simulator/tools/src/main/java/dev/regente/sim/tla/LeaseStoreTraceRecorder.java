@@ -147,7 +147,9 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
         ElectionMessage message = (ElectionMessage) o.message();
         Body body = message == null ? null : message.body();
         boolean isNews = !after.know().equals(node.state.know());
-        if (body instanceof ElectionMessage.RowAnswer answer && isAnswered) {
+        if (body instanceof ElectionMessage.RowAnswer answer
+                && isAnswered
+                && after.know().equals(toModelRow(answer.row()))) {
             // Several answers may be in flight, and only now is it known which of them the candidate uses. So the
             // model's Answer step is added retroactively, to the earlier event in which the store sent this answer.
             Event sent = answers.get(o.messageNumber());
