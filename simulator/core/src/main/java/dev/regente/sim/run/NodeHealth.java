@@ -117,8 +117,7 @@ final class NodeHealth implements Checker {
     }
 
     private Problem diagnoseStarvation(NodeId node) {
-        long roundNanos =
-                simulation.nodes().size() * eventNanos.getOrDefault(node, 0L);
+        long roundNanos = simulation.nodes().size() * eventNanos.getOrDefault(node, 0L);
         boolean counts = roundNanos > cluster.heartbeatNanos() * 3 / 2
                 && !predatesRelease013
                 && LibrarySettings.usesMajority(cluster)
