@@ -386,7 +386,7 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
-        <!-- drives the browser that is installed: see the profile "browser" -->
+        <!-- drives the browser that is installed: see the tag "browser" -->
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>

@@ -105,6 +105,7 @@ class JobSimulationTest {
      * apart, a claim would have to name its process, which changes the stored row.
      */
     @Test
+    @Tag("known-failure")
     void slotCanBeginTwiceWhileTheJobMovesIntoAGroup() {
         Setup setup = new Setup(Mode.PLAIN, false, 100, 2, true, List.of());
 

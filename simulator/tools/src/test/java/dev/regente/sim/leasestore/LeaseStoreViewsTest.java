@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +81,13 @@ class LeaseStoreViewsTest {
     void checksFindTheDefectsOfRelease012(int seed, String miss) {
         assertThat(StoreRun.judge(seed, node -> true).misses).anyMatch(each -> each.contains(miss));
         assertThat(StoreRun.judge(seed).misses).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"430, LAST_WRITE_READ_LATE", "585, OTHER_SUCCESSOR", "959, RING_WAITS_FOR_LAP"})
+    @Tag("known-failure")
+    void knownDefectStillOccurs(int seed, Excuse excuse) {
+        assertThat(StoreRun.judge(seed).excuses).contains(excuse);
     }
 
     @ParameterizedTest
