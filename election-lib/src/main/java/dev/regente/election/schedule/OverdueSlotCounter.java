@@ -40,8 +40,10 @@ final class OverdueSlotCounter {
     /** No slot is overdue before this time. */
     private Instant quietUntil = Instant.MIN;
 
-    /** When this node last knew no leader. */
-    private Instant leaderlessAt = Instant.MIN;
+    /** The time of the last call of {@link #update}. */
+    private Instant updatedAt = Instant.MIN;
+    /** The time from which a leader has had the chance to run the job. */
+    private Instant ledSince = Instant.MIN;
     /** Whether the slots that are overdue now have been logged. */
     private boolean hasWarned;
 
@@ -82,9 +84,14 @@ final class OverdueSlotCounter {
      * @param onRead receives the job's row if it was read
      */
     void update(Instant now, Duration initialDelay, boolean knowsLeader, Consumer<@Nullable Run> onRead) {
-        if (!knowsLeader || leaderlessAt.isAfter(now)) {
-            leaderlessAt = now;
+        if (!knowsLeader) {
+            // While a warning is pending, the times with a leader add up, or short leaderships would delay it forever.
+            ledSince = count > 0 && !hasWarned ? ledSince.plus(Duration.between(updatedAt, now)) : now;
         }
+        if (ledSince.isAfter(now)) {
+            ledSince = now;
+        }
+        updatedAt = now;
         boolean isQuiet = readAt != null
                 && !now.isBefore(readAt)
                 && (now.isBefore(quietUntil) || now.isBefore(readAt.plus(BETWEEN_READS)));
@@ -113,7 +120,7 @@ final class OverdueSlotCounter {
             }
             int late = slots.countBetween(from, now.minus(GRACE));
             int overdue = late == 0 || (!countsDuringRuns && lock.observeOtherRun()) ? 0 : late;
-            if (overdue > 0 && !hasWarned && now.isAfter(leaderlessAt.plus(GRACE))) {
+            if (overdue > 0 && !hasWarned && now.isAfter(ledSince.plus(GRACE))) {
                 hasWarned = true;
                 LOG.warn(
                         "{}: no node has started the run scheduled for {}, and this node is not the leader. The"

@@ -134,4 +134,16 @@ class JobWarningsTest {
         }
         assertThat(String.join(" ", seconds)).isEqualTo(warnedAt);
     }
+
+    /** The election does not warn of this, because no time without a leader lasts ten seconds. */
+    @Test
+    void followerWarnsOfLeadersThatComeAndGoWithoutRunningTheJob() throws Exception {
+        try (CapturedLog log = new CapturedLog(OverdueSlotCounter.class, "LOG")) {
+            for (int second = 0; second < 100; second++) {
+                nodes.lead(second % 8 < 2 ? 0 : WITHOUT_THE_JOB, 1);
+                nodes.at(second).poll(2);
+            }
+            assertThat(log.lines).singleElement().asString().contains("no node has started the run");
+        }
+    }
 }
