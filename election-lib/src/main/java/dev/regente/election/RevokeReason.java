@@ -2,25 +2,28 @@ package dev.regente.election;
 
 /** The reason why a leadership ended. */
 public enum RevokeReason {
-    /** The leader did not hear from a majority in time to extend its leadership. */
+    /** The leader did not hear from a majority, or from the lease store, in time to extend its leadership. */
     QUORUM_LOST,
     /** The leadership was handed to another node. */
     HANDED_OFF,
-    /** The leadership was given up on request. */
+    /**
+     * The application called {@link Election#stepDown}, an eligibility check refused, the leader's task threw, or
+     * {@code onElected} failed with {@link ElectionBuilder#stepDownWhenOnElectedFails()}.
+     */
     STEPPED_DOWN,
     /**
-     * A follower had voted in a higher term, so this node ends its leadership and at once begins a new one with a
-     * larger token.
+     * This node needed a higher term, for example because a follower had voted in one. It ends its leadership, and at
+     * once begins a new one with a larger token.
      */
     RENEWED,
     /** The machine was suspended, or its wall clock jumped forward: the lease may be over. */
     CLOCK_GAP,
-    /** Another leader of a higher term was seen. */
+    /** Another leader or a higher term was seen. */
     SUPERSEDED,
-    /** The election was closed. */
+    /** The election was stopped or closed. */
     CLOSED,
     /** The disk cannot be written any more. */
     STORAGE_FAILED,
-    /** The node has stopped because of an internal failure, such as a violated invariant. */
+    /** The node has stopped because of an internal failure, a violated invariant or too many queued callbacks. */
     BROKEN
 }
