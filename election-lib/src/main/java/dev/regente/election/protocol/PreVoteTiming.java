@@ -88,9 +88,8 @@ final class PreVoteTiming {
         return false;
     }
 
-    /** Returns the round trip from which the acknowledgement of a heartbeat would come too late to keep a leadership. */
     private long findLimitNanos(NodeId voter) {
-        long nanos = node.settings().leadershipValidityNanos() - node.settings().heartbeatNanos();
+        long nanos = node.deadlines().roundTripLimitNanos(voter);
         // A second answer must be clearly quicker, or a voter at the very limit would get two chances to pass.
         return askedAgainNanos.containsKey(voter) ? nanos * 3 / 4 : nanos;
     }

@@ -8,11 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.protocol.ElectionMessage.AckWithLease;
 import dev.regente.election.protocol.ElectionMessage.Alive;
 import dev.regente.election.protocol.ElectionMessage.Election;
+import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.ElectionMessage.Vote;
+import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.ring.RingNominator;
 import java.util.List;
@@ -80,6 +83,22 @@ class SlowPreVoteTest {
         node.effects.pass(440);
         List<Sent> sent = node.receive(2, new PreCheckAnswer(1, round, true, null, 0, 0, 0));
         assertThat(receivers(sent, PreCheck.class)).isEqualTo(hasAgreed ? List.of() : List.of(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void yesIsTimedByTheShorterLeaseOfItsVoterUntilThatRestarts(boolean restarts) {
+        beginPreVote(false);
+        answerAfter(300, true);
+        node.receive(1, new VoteGranted(1, 1));
+        HeartbeatAck ack = new HeartbeatAck(1, 1, node.effects.now(), true);
+        node.effects.pass(350);
+        node.receive(1, new AckWithLease(ack, 320 * ScriptedKernel.MILLI, 10_000));
+        node.fire(Candidate.DEADLINE);
+        round = ((PreCheck) node.fire(BackOff.RETRY).get(0).body()).round();
+        node.effects.pass(300);
+        assertThat(campaigns(node.receive(1, 1, restarts ? 2 : 1, new PreCheckAnswer(1, round, true, null, 0, 0, 1))))
+                .isEqualTo(restarts);
     }
 
     @Test

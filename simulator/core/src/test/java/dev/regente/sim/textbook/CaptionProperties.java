@@ -245,7 +245,7 @@ class CaptionProperties {
                 return List.of(exercise.successorOf(node));
             } else if (claim.endsWith(" nodes")) {
                 return exercise.ring().stream()
-                        .filter(other -> exercise.beats(other, node))
+                        .filter(rival -> exercise.beats(rival, node))
                         .toList();
             }
             return parseNodes(claim.replaceFirst("^(send .*?|.*) (to|from|accept) ", ""));
