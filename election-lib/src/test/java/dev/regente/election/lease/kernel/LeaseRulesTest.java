@@ -327,6 +327,20 @@ class LeaseRulesTest {
         assertThat(sent()).containsExactly(change(3, free(5, 2), held(3, 6, 3)));
     }
 
+    /** The poll is sent 250 ms before the lease ends, and the next one is due 166 ms later. */
+    @ParameterizedTest
+    @CsvSource({"80, 86", "100, 150"})
+    void candidateSkipsAPollThatWouldDelayItsWrite(long answerMillis, long millisToPoll) {
+        followNode1();
+        kernel.on(new Event.LinkDown<>(N1), effects);
+        answer(held(1, 5, 8));
+        effects.pass(250);
+        fire("REGISTER-LOOK");
+        effects.pass(answerMillis);
+        answer(held(1, 5, 8));
+        assertThat(effects.timers()).containsEntry("REGISTER-LOOK", millisToPoll);
+    }
+
     /** Version 8 may be the last renewal of a dead leader, which had no time to report it. */
     @ParameterizedTest
     @EnumSource(names = {"TOKENS", "LEASED"})
