@@ -141,7 +141,7 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#total", "1.715,00");
 
         upload("8.csv", sale.formatted("tx-b", "08 00:30"));
-        browser.awaitText("#import .doubt", "embora seus ids não estejam registrados: 1", "Registrar estas também");
+        browser.awaitText("#import strong", "embora seus ids não estejam registrados: 1", "Registrar estas também");
         press("#import .doubt input");
 
         browser.awaitText("#import", "Registrar 1 venda");
