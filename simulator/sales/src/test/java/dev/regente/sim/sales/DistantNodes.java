@@ -12,7 +12,14 @@ import java.util.SplittableRandom;
  * @param isAtLimit whether some of their round trips are short enough for a leader, and some too long
  * @param lastingMillis how long a leadership must last to count
  */
-record DistantNodes(String yaml, String kind, boolean changesLease, boolean isAtLimit, int beginMillis, int boundMillis, int lastingMillis) {
+record DistantNodes(
+        String yaml,
+        String kind,
+        boolean changesLease,
+        boolean isAtLimit,
+        int beginMillis,
+        int boundMillis,
+        int lastingMillis) {
     static DistantNodes draw(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SickNode.Times times = SickNode.TIMES.get(Math.max(0, random.nextInt(SickNode.TIMES.size() + 2) - 2));
@@ -67,6 +74,12 @@ record DistantNodes(String yaml, String kind, boolean changesLease, boolean isAt
                         changesLease ? "restart-lease: " + (times.lease() + roundTrip) + "ms" : "",
                         faults);
         return new DistantNodes(
-                yaml, "%s at %s, %d of %d".formatted(algorithm, safety, distant, nodes), changesLease, isAtLimit, begin, bound, lasting);
+                yaml,
+                "%s at %s, %d of %d".formatted(algorithm, safety, distant, nodes),
+                changesLease,
+                isAtLimit,
+                begin,
+                bound,
+                lasting);
     }
 }
