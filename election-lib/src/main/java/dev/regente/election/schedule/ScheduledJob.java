@@ -251,7 +251,8 @@ public final class ScheduledJob {
 
     /**
      * Sets a condition that is checked before each slot. While it is false, no slot is claimed. When it becomes true
-     * again, the newest of the missed slots are run, up to the {@linkplain #catchesUp catch-up limit}.
+     * again, the newest of the missed slots are run, up to the {@linkplain #catchesUp catch-up limit}. If the
+     * condition is also a {@link Delayed}, a new job does not report the slots within that delay as missed or overdue.
      */
     public ScheduledJob runsWhile(BooleanSupplier mayRun) {
         condition = Objects.requireNonNull(mayRun, "runsWhile");
