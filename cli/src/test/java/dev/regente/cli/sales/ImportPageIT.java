@@ -148,7 +148,8 @@ class ImportPageIT extends PagesFixture {
         assertThat(browser.readText("#import")).doesNotContain("ficam de fora");
 
         // The other tests expect the sample sales.
-        browser.awaitText("#import tbody", "7.csv");
+        // The preview has a table too.
+        browser.awaitText("#import tbody:has(button)", "7.csv");
         press("#import tbody button");
         browser.replaceFieldText("#import-reason", "teste");
         browser.click("dialog .primary");

@@ -22,7 +22,8 @@ final class Vocabulary {
             + " MEMBERS members mute no-member-any-more pre-check-no waits-for-barrier gives-way campaigns-above"
             + " campaign-failed renews renewal-failed refused-vote refused-heartbeat refused-replace replace-refused"
             + " replaced returned-disk lead-not-given ignored-hand-off ignored-heartbeat ignored-earlier-life"
-            + " ignored-stranger ignored-unknown-node ignored-while-starting ignored-superseded-process";
+            + " ignored-stranger ignored-unknown-node ignored-while-starting ignored-superseded-process"
+            + " answer-too-slow";
 
     private Vocabulary() {}
 
