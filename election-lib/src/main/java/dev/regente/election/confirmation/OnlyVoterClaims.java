@@ -6,7 +6,6 @@ import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -30,7 +29,8 @@ final class OnlyVoterClaims {
 
     /** A disk that has no other voter to ask loses nothing by the list, which makes it skip the earlier terms. */
     boolean isClaim(Configuration newer) {
-        return newer.voters().equals(Set.of(node.self()))
+        return newer.voters().size() == 1
+                && newer.voters().contains(node.self())
                 && !node.otherVoters().isEmpty()
                 && node.enforces(Rule.ONLY_VOTER_BY_OWN_LIST);
     }

@@ -6,7 +6,6 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
-import dev.regente.sim.internal.DistantLinks;
 import dev.regente.sim.internal.EarlierRelease;
 import dev.regente.sim.internal.NodeRoles;
 import dev.regente.sim.property.Assumptions;

@@ -1,9 +1,10 @@
-package dev.regente.sim.internal;
+package dev.regente.sim.run;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
 import dev.regente.sim.core.Regions;
+import dev.regente.sim.internal.EarlierRelease;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.LibrarySettings;
@@ -14,11 +15,11 @@ import java.util.List;
  * The links that are too slow for guarantee L1 because of the nodes' regions, in a network whose other links are fast
  * enough. They break {@code answers-in-time}, but a majority that needs none of them must still elect a leader.
  */
-public final class DistantLinks {
+final class DistantLinks {
     private final Conditions.Network network;
     private final List<Latency> tooSlow;
 
-    public DistantLinks(Scenario scenario) {
+    DistantLinks(Scenario scenario) {
         this.network = scenario.network();
         boolean applies = network.latencies().size() > 1
                 && LibrarySettings.usesMajority(scenario.cluster())
@@ -39,12 +40,12 @@ public final class DistantLinks {
                 .holds(Assumption.ANSWERS_IN_TIME);
     }
 
-    public boolean exist() {
+    boolean exist() {
         return !tooSlow.isEmpty();
     }
 
     /** Returns whether the link between two nodes is too slow in either direction. */
-    public boolean contains(NodeId one, NodeId other) {
+    boolean contains(NodeId one, NodeId other) {
         return exist() && (tooSlow.contains(findLatency(one, other)) || tooSlow.contains(findLatency(other, one)));
     }
 
