@@ -26,6 +26,7 @@ import java.util.function.Predicate;
  * that L1 allows for an election. Links whose messages a fault has harmed are treated likewise, and {@link DistantLinks} never count.
  *
  * <p>A starved node that may lead excuses L1 and L2 even beside a healthy majority, because the others may keep deferring to it.
+ * It counts like any slow node if a healthy node that could win outranks it.
  */
 final class NodeHealth implements Checker {
     private static final long LASTING = Long.MAX_VALUE;
@@ -149,11 +150,21 @@ final class NodeHealth implements Checker {
         if (excuse != null || !L1_AND_L2.contains(property)) {
             return excuse;
         }
-        return starvations.values().stream()
-                .filter(this::isRecent)
-                .map(problem -> OUTSIDE + Assumption.ANSWERS_IN_TIME + ": " + problem.reason())
+        return starvations.keySet().stream()
+                .filter(starved -> isStarved(starved) && !isOutrankedByHealthyNode(starved))
+                .map(starved -> OUTSIDE + Assumption.ANSWERS_IN_TIME + ": "
+                        + starvations.get(starved).reason())
                 .findFirst()
                 .orElse(null);
+    }
+
+    private boolean isStarved(NodeId node) {
+        return starvations.containsKey(node) && isRecent(starvations.get(node));
+    }
+
+    private boolean isOutrankedByHealthyNode(NodeId node) {
+        return simulation.nodes().stream()
+                .anyMatch(other -> roles.byRank().compare(other, node) > 0 && !isStarved(other) && couldWin(other));
     }
 
     private String excuseByHealth(String property, NodeId node) {

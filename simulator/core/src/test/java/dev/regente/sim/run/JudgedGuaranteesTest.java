@@ -34,7 +34,8 @@ class JudgedGuaranteesTest {
         safety: leased      | { at: 1s, match: HEARTBEAT 3->1, do: drop }          | [S1, S2]     | [L1]         | no-message-faults
         safety: leased      | { at: 1s, match: HEARTBEAT any->any, do: duplicate } | [L1, S1, S2] | []           |
         safety: leased      | { at: 1s, slow-disk: [2, 3], by: 1s }                | [S1, S2]     | [L1]         | answers-in-time
-        safety: leased      | { at: 1s, slow-node: 1, by: 60ms }                   | [S1, S2]     | [L1]         | n1 is starved
+        safety: leased      | { at: 1s, slow-node: 1, by: 60ms }                   | [L1, S1, S2] | []           |
+        safety: leased      | { at: 1s, slow-node: 3, by: 60ms }                   | [S1, S2]     | [L1]         | n3 is starved
         safety: leased      | { at: 1s, restore: [1, 2, 3], to: 1ms ago }          | [L1, S1, S2] | []           |
         safety: leased      | { at: 1s, restore: 1, to: 1s ago, silent: true }     | []           | [L1, S1, S2] | honest-disk
         safety: leased      | { at: 1s, members: [2, 3] }                          | [L1, S1, S2] | []           |

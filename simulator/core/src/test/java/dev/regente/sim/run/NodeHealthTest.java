@@ -72,11 +72,12 @@ class NodeHealthTest {
             leader-within-bound   | slow-node: all, by: 10ms            | true
             leader-within-bound   | slow-node: 1, by: 50ms              | true
             leader-within-bound   | slow-node: 3, by: 30ms              | true
-            leader-within-bound   | slow-node: 1, by: 51ms              | false
-            leader-within-bound   | slow-node: 1, by: 51ms, for: 2s     | true
-            agreed-leader         | slow-node: 1, by: 51ms              | false
-            stable-leader         | slow-node: 1, by: 50ms              | true
-            stable-leader         | slow-node: 1, by: 51ms              | false
+            leader-within-bound   | slow-node: 1, by: 51ms              | true
+            leader-within-bound   | slow-node: 3, by: 51ms              | false
+            leader-within-bound   | slow-node: 3, by: 51ms, for: 2s     | true
+            agreed-leader         | slow-node: 3, by: 51ms              | false
+            stable-leader         | slow-node: 1, by: 51ms              | true
+            stable-leader         | slow-node: 3, by: 51ms              | false
             followed-within-bound | slow-node: 1, by: 51ms              | true
             leader-within-bound   | slow-disk: 1, by: 2s                | true
             leader-within-bound   | slow-disk: [1, 2], by: 2s           | false
@@ -105,9 +106,9 @@ class NodeHealthTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"roles: [witness, voter, voter]", "legacy-0-12: true"})
+    @ValueSource(strings = {"roles: [voter, voter, witness]", "legacy-0-12: true"})
     void starvedNodeIsNoExcuseIfItMayNotLeadOrInAnEarlierRelease(String setting) {
-        Scenario scenario = scenario("settings: { " + setting + " }", "{ at: 1s, slow-node: 1, by: 60ms }", "");
+        Scenario scenario = scenario("settings: { " + setting + " }", "{ at: 1s, slow-node: 3, by: 60ms }", "");
         assertThat(runWithPlantedViolation(scenario, "leader-within-bound")).hasSize(1);
     }
 
