@@ -244,7 +244,8 @@ class AttachmentIT {
             held.await();
             assertThat(alone.explain()).hasToString("does-not-answer");
             release.countDown();
-            awaitState(alone, Election::isLeader);
+            // The lease may still be valid while the event loop has not yet caught up.
+            awaitState(alone, election -> election.explain().key().equals("leads"));
             Thread.currentThread().interrupt();
             assertThat(alone.explain().key()).isEqualTo("leads");
             assertThat(Thread.interrupted()).isTrue();
