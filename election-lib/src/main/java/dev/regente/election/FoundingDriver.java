@@ -78,7 +78,10 @@ final class FoundingDriver implements KernelSetup.Listener, FoundingHost.Owner, 
         rows.forEach(row -> row.takeRestored()
                 .forEach(votes -> onTerm(TermRecord.fromValue(votes).promisedTerm())));
         this.hasEarlierRows = highestTerm > 0 || (!rows.isEmpty() && !storage.hasStore(FoundingKernel.STORE));
-        Store store = storage.openJournal(FoundingKernel.STORE, record -> false);
+        // Without a data directory, only a record store lasts from one generation to the next, as the votes do.
+        Store store = config.data().isEmpty()
+                ? storage.openRecordStore(FoundingKernel.STORE)
+                : storage.openJournal(FoundingKernel.STORE, record -> false);
         this.loop = loop;
         this.adviceTimer = loop.timers().createTimer(this::logAdvice);
         Map<String, Store> stores = Map.of(FoundingKernel.STORE, store);

@@ -441,6 +441,42 @@ class FoundingIT {
         assertThat(tokens).doesNotHaveDuplicates();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void volatileNodeVotesAgainAfterStopAndStart(int id) throws Exception {
+        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1, 2));
+        start(Fixed.NO_DATA_DIRECTORY, 2, peers(1, 2));
+        awaitReady(1, 2);
+        await(() -> elections.values().stream()
+                .allMatch(node -> node.leadership().leader().isPresent()));
+        elections.get(id).stop();
+        long term = elections.get(3 - id).leadership().term();
+        elections.get(3 - id).stepDown(Duration.ofMillis(1));
+
+        elections.get(id).start();
+
+        awaitReady(1, 2);
+        await(() -> elections.values().stream()
+                .anyMatch(node -> node.isLeader() && node.leadership().term() > term));
+    }
+
+    @Test
+    void volatileNodeThatHasNeverVotedForgetsTheClusterAtStop() throws Exception {
+        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1));
+        awaitReady(1);
+        for (int id = 2; id <= 3; id++) {
+            awaitNotReady(start(Fixed.NO_DATA_DIRECTORY, id, peers(1, 2, 3)), "waits to be added");
+        }
+        stop(1);
+        elections.values().forEach(Election::stop);
+
+        for (Election newcomer : elections.values()) {
+            newcomer.start();
+        }
+
+        awaitReady(2, 3);
+    }
+
     /** Node 1 leaves the busy election closed after the edit, so only the term floor tells the new voters of its tokens. */
     @Test
     void newVotersElectAboveTheHighestTermOfAllNamedElections() throws Exception {
