@@ -236,8 +236,11 @@ final class FoundingInvariants {
         List<NodeId> fresh = node.plan().voters().order().stream()
                 .filter(id -> !members.containsKey(cluster.disks.get(id.number())))
                 .toList();
+        // A replacement stops founding once its peer has voted, but that peer may have founded the cluster with it.
+        boolean areAllNew = fresh.size() == node.plan().voters().members().size();
         return !members.isEmpty()
-                && node.plan().basis() == Plan.Basis.OWN
+                && (node.plan().basis() == Plan.Basis.OWN
+                        || (node.plan().basis() == Plan.Basis.REPLACEMENT && areAllNew))
                 && !node.decision.hasChangedMembers()
                 && node.plan().voters().hasMajorityAmong(fresh)
                 && lastTokens[0] + lastTokens[1] > 0;
