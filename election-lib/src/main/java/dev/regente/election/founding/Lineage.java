@@ -34,6 +34,15 @@ public record Lineage(List<Long> steps) {
         return isUnknown() ? "" : Long.toHexString(lastStep());
     }
 
+    /** Returns the {@link #id} of each earlier list of voters that an edit has replaced, since the last forced node. */
+    public List<String> listEarlierIds() {
+        return isUnknown()
+                ? List.of()
+                : steps.subList(steps.lastIndexOf(FORCED) + 1, steps.size() - 1).stream()
+                        .map(Long::toHexString)
+                        .toList();
+    }
+
     private long lastStep() {
         return steps.get(steps.size() - 1);
     }

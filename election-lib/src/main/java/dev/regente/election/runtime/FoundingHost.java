@@ -82,6 +82,7 @@ public final class FoundingHost extends KernelHost<NodeReport> implements Decisi
     @Override
     public void setLineage(Lineage lineage, boolean isUndecided) {
         node.mesh.setUndecided(isUndecided);
+        node.mesh.setEarlierLineages(lineage.listEarlierIds());
         node.mesh.setLineage(lineage.id(), lineage.isForced());
     }
 

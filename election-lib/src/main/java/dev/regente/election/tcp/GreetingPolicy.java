@@ -5,6 +5,7 @@ import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.Hello;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,11 @@ final class GreetingPolicy {
     /** The name of a channel that carries no messages, and says that the sender {@link #isUndecided}. */
     private static final String UNDECIDED = "regente-undecided";
 
+    /** Likewise, followed by the sender's {@link #earlierLineages}, which commas separate. */
+    private static final String EARLIER = "regente-earlier=";
+
+    /** See {@link Mesh#setEarlierLineages}. */
+    List<String> earlierLineages = List.of();
     /** See {@link Mesh#setUndecided}. */
     boolean isUndecided;
     /** See {@link Mesh#setLineage}. */
@@ -80,10 +86,27 @@ final class GreetingPolicy {
         return hasLeft || conflictsWithLineage(theirs) || (requiresLineage && (theirs == null || theirs.isEmpty()));
     }
 
+    private String describeOtherLineage(Hello hello) {
+        String theirs = findLineage(hello);
+        String before = findAnnouncement(hello, EARLIER);
+        boolean isPeerBehind = theirs != null && earlierLineages.contains(theirs);
+        boolean isSelfBehind =
+                before != null && Arrays.asList(before.split(",")).contains(lineage);
+        return (isPeerBehind || isSelfBehind) && !hasLeft
+                ? (isPeerBehind ? hello.from() : config.self())
+                        + " still has the voters from before an edit of the peers"
+                : hello.from() + " and " + config.self()
+                        + " belong to two clusters of the same name, which share no data";
+    }
+
     private static @Nullable String findLineage(Hello hello) {
+        return findAnnouncement(hello, LINEAGE);
+    }
+
+    private static @Nullable String findAnnouncement(Hello hello, String prefix) {
         return hello.channels().stream()
-                .filter(name -> name.startsWith(LINEAGE))
-                .map(name -> name.substring(LINEAGE.length()))
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()))
                 .findFirst()
                 .orElse(null);
     }
@@ -137,6 +160,9 @@ final class GreetingPolicy {
         if (lineage != null) {
             channels.add(LINEAGE + lineage);
         }
+        if (!earlierLineages.isEmpty()) {
+            channels.add(EARLIER + String.join(",", earlierLineages));
+        }
         if (isUndecided) {
             channels.add(UNDECIDED);
         }
@@ -181,7 +207,7 @@ final class GreetingPolicy {
             return "both nodes have the id " + self + ": give each node its own";
         }
         if (refusesLineageOf(hello)) {
-            return hello.from() + " and " + self + " belong to two clusters of the same name, which share no data";
+            return describeOtherLineage(hello);
         }
         if (peersChange) {
             return describeDifferences(hello);

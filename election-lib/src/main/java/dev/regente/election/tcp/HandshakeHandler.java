@@ -46,11 +46,11 @@ final class HandshakeHandler {
                     + link.authentication().provenNodes() + ", but it claims to be " + hello.from();
         }
         if (refusal == null && isDuplicate) {
-            rejectDuplicate(link, known, hello);
+            rejectDuplicate(link, known, hello, formatCloneRefusal(known.id));
             return;
         }
-        if (refusal == null) {
-            refusal = findDuplicateIdRefusal(hello, mayBeUnknown);
+        if (refusal == null && peers.findOrAdd(hello.from(), mayBeUnknown) == null) {
+            refusal = "there are too many nodes: the limit of peers is reached";
         }
         if (refusal != null) {
             refuseConnection(link, hello.from(), refusal);
@@ -60,6 +60,10 @@ final class HandshakeHandler {
             return;
         }
         Peer peer = peers.find(hello.from());
+        if (yieldsToConnectedProcess(peer, hello)) {
+            rejectDuplicate(link, peer, hello, formatDuplicateIdRefusal(peer.id));
+            return;
+        }
         if (!link.isOutgoing()) {
             link.send(FrameFormat.CONTROL, ControlFrames.encodeHello(mesh.greeting.createGreeting(peer.id)));
         }
@@ -94,14 +98,15 @@ final class HandshakeHandler {
     }
 
     /**
-     * Rejects a second process that claims a connected peer's id and data directory, and probes the connected process.
+     * Rejects a second process that claims a connected peer's id, and probes the connected process.
      * If the connected process is dead, its connection closes, and the second process succeeds at its next attempt. So
-     * neither a clone nor a delayed greeting can displace a live process.
+     * neither a clone nor a delayed greeting can displace a live process. The {@code refusal} is sent and logged only once
+     * the connected process has answered, because a restart after a silent crash looks the same at first.
      */
-    private void rejectDuplicate(Link link, Peer peer, Hello duplicate) {
+    private void rejectDuplicate(Link link, Peer peer, Hello duplicate, String refusal) {
         peer.link.probe(mesh.config.times().answerNanos());
         if (peer.recordDuplicateAndCheckAlive(duplicate)) {
-            refuseConnection(link, peer.id, formatCloneRefusal(peer.id));
+            refuseConnection(link, peer.id, refusal);
         } else {
             mesh.closeLink(link, "another process with the same node id may still be connected");
         }
@@ -128,23 +133,12 @@ final class HandshakeHandler {
         mesh.listener.onLinkDown(peer.id);
     }
 
-    /**
-     * Returns why the sender of a greeting is refused, or null if it is accepted. It is refused if another process with
-     * the same id but a different data directory is connected and takes precedence.
-     */
-    private String findDuplicateIdRefusal(Hello hello, boolean mayBeUnknown) {
-        Peer peer = peers.findOrAdd(hello.from(), mayBeUnknown);
-        if (peer == null) {
-            return "there are too many nodes: the limit of peers is reached";
-        }
-        if (peer.link != null
+    /** Returns whether a process with the sender's id but another data directory is connected, and takes precedence. */
+    private boolean yieldsToConnectedProcess(Peer peer, Hello hello) {
+        return peer.link != null
                 && peer.link.hello().identity() != hello.identity()
                 && (mesh.compareDataDirectory(hello) != Mesh.Disk.KNOWN
-                        || mesh.compareDataDirectory(peer.link.hello()) == Mesh.Disk.KNOWN)) {
-            peer.link.probe(mesh.config.times().answerNanos());
-            return formatDuplicateIdRefusal(hello.from());
-        }
-        return null;
+                        || mesh.compareDataDirectory(peer.link.hello()) == Mesh.Disk.KNOWN);
     }
 
     private static String formatDuplicateIdRefusal(NodeId id) {

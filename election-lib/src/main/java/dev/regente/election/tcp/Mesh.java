@@ -279,6 +279,11 @@ public final class Mesh {
         }
     }
 
+    /** Sets the lineages that this node's continues. A peer with one of them is refused too, but not as another cluster. */
+    public void setEarlierLineages(List<String> ids) {
+        greeting.earlierLineages = ids;
+    }
+
     /** Sets whether this node has yet to agree with its peers on the voters, so that refusals over them are not logged. */
     public void setUndecided(boolean isUndecided) {
         greeting.isUndecided = isUndecided;

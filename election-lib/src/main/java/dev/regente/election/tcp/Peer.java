@@ -180,8 +180,7 @@ final class Peer {
     /**
      * Records a second process that claims to be this peer, and returns whether the first, connected process is still
      * alive. The first process counts as alive if it has answered probes since the second process first sent a
-     * greeting. In that case the peer has not restarted: the second process is a clone that runs on a copy of the data
-     * directory.
+     * greeting. In that case the peer has not restarted: two processes run with its id.
      */
     boolean recordDuplicateAndCheckAlive(Hello duplicate) {
         if (duplicates.size() >= MAX_DUPLICATES && !duplicates.containsKey(duplicate.session())) {

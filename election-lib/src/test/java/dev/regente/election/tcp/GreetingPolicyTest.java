@@ -167,6 +167,23 @@ class GreetingPolicyTest {
         assertThat(policy.isRefusalExpected(hello)).isEqualTo(isExpected);
     }
 
+    /** This node's lineage is c, and was a and b. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a | regente-undecided     | n2 still has the voters from before an edit
+            e | regente-earlier=b,c,d | n1 still has the voters from before an edit
+            e | regente-earlier=a,b   | two clusters of the same name
+            e | regente-undecided     | two clusters of the same name
+            """)
+    void nodeThatLagsBehindAnEditIsNoSecondCluster(String lineage, String channel, String reason) {
+        GreetingPolicy policy = policy(FACTS, "");
+        policy.replaceLineage("c");
+        policy.earlierLineages = List.of("a", "b");
+        Hello hello = hello("orders", 2, 1, FACTS, "", "regente-lineage=" + lineage, channel);
+        assertThat(policy.findRefusalReason(hello, null, false)).contains(reason);
+        assertThat(policy.createGreeting(hello.from()).channels()).contains("regente-earlier=a,b");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             algorithm | ring  | voters | 3, 1, 2 | false

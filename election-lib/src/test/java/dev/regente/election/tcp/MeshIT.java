@@ -180,7 +180,7 @@ class MeshIT extends MeshFixture {
 
         assertThat(stranger.next()).startsWith("refused: another process is connected as n3");
         assertThat(stranger.next()).isEqualTo(CLOSED);
-        assertThat(greet(OTHER_DISK, 1).next()).startsWith("refused: another process is connected as n3");
+        assertThat(greet(OTHER_DISK, 1).next()).isEqualTo(CLOSED);
         assertThat(owner.catchUp()).containsExactly("probe");
         assertThat(events).containsExactly("up n3 process 1", "down n3", "up n3 process 2");
     }
@@ -637,6 +637,12 @@ class MeshIT extends MeshFixture {
         start();
         ScriptedPeer first = connect(connectedDisk, 1);
 
+        for (int i = 0; i < 2; i++) {
+            assertThat(greet(OTHER_DISK + 1, 2).next())
+                    .as("the first process may have crashed silently")
+                    .isEqualTo(CLOSED);
+            answerProbe(first);
+        }
         assertThat(greet(OTHER_DISK + 1, 2).next()).startsWith("refused: another process is connected as n3");
 
         assertThat(first.catchUp()).containsExactly("probe");
