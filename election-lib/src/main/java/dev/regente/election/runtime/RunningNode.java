@@ -67,6 +67,9 @@ final class RunningNode implements Mesh.Listener {
     /** The times of the peers whose lease or drift bound differed from this node's when they last connected. */
     private final Map<NodeId, LeaseTimes> otherLeases = new HashMap<>();
 
+    private final List<Runnable> earlyTasks = new ArrayList<>();
+    private boolean isStarted;
+
     /**
      * Creates the hosts of the kernels, and starts nothing.
      *
@@ -115,6 +118,21 @@ final class RunningNode implements Mesh.Listener {
         // No election can vote before its first write is durable, so the first decision reaches it in time.
         if (founding != null) {
             founding.start(config.identity());
+        }
+        isStarted = true;
+        earlyTasks.forEach(Runnable::run);
+        earlyTasks.clear();
+    }
+
+    /**
+     * Runs a task now, or directly after the start of the kernels. Another thread can queue a request while the node is
+     * starting, but the start must be a kernel's first event.
+     */
+    void runWhenStarted(Runnable task) {
+        if (isStarted) {
+            task.run();
+        } else {
+            earlyTasks.add(task);
         }
     }
 

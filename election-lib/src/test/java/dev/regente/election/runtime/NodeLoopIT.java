@@ -84,6 +84,21 @@ class NodeLoopIT {
     }
 
     @Test
+    void requestsThatOvertakeTheStartWaitForIt() throws Exception {
+        try (ToyNode n1 = node(1)) {
+            n1.beforeStart = loop -> {
+                n1.host.request(() -> new Toy.Do((toy, host) -> host.publish(new Toy.Saw("request"))));
+                var unused = loop.submit(() -> {
+                    n1.host.requestNow(new Toy.Do((toy, host) -> host.publish(new Toy.Saw("task"))));
+                    return true;
+                });
+            };
+            n1.start().awaitEvent("task").awaitEvent("started with {}");
+            assertThat(n1.seen).containsSubsequence("started with {}", "request", "task");
+        }
+    }
+
+    @Test
     void timersFireOnceUnlessStopped() throws Exception {
         try (ToyNode n1 = node(1).start()) {
             n1.ask(new Toy.Do((toy, host) -> {
