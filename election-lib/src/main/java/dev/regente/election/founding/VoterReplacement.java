@@ -254,6 +254,13 @@ final class VoterReplacement {
         } else if (peer.ranAs().descendsFrom(lineage)) {
             return true;
         }
+        // While this node was stopped, the other diskless voters have restarted, and founded the cluster again.
+        if (settings.isDiskless()
+                && !own.isSettled
+                && peer.isRunning()
+                && own.voters().ids().equals(peer.voters().ids())) {
+            return lineage.differsFrom(peer.ranAs()) && peer.ranAs().equals(Lineage.foundedBy(peer.voters()));
+        }
         // No lineage shows the descent if this node has none, or if diskless voters have all restarted.
         return (settings.isDiskless() || (lineage.isUnknown() && peer.termFloor() > 0))
                 && settings.changes() != Changes.BY_LEADER
