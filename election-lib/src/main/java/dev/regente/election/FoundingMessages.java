@@ -100,8 +100,9 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
 
     private String describeWayOut() {
         return config.data()
-                .map(data -> ". If that cluster is gone for good, stop this node, and move " + data
-                        + " away; it holds nothing that this node has not copied from that cluster")
+                .map(data -> ". If that cluster is gone for good, " + data + " may hold the last copy of its data. "
+                        + MemberClient.CHECK_DATA + ". To go on with that data, " + describeForce()
+                        + ". To start anew, stop this node, and move " + data + " away")
                 .orElse(". If that cluster is gone for good, restart this node");
     }
 

@@ -146,6 +146,7 @@ class FoundingIT {
         for (int id = 2; id <= 3; id++) {
             Election waiting = start(id, peers(1, 2, 3));
             awaitNotReady(waiting, "stop this node, and move " + data(id) + " away");
+            assertThat(waiting.whyMute().orElseThrow()).contains("may hold the last copy", "force-alone");
             assertThat(listVoters(waiting)).containsExactly(1);
         }
         assertThat(tokens).containsExactly(1L);
@@ -460,6 +461,30 @@ class FoundingIT {
                 .anyMatch(node -> node.isLeader() && node.leadership().term() > term));
     }
 
+    /** After an edit the cluster has another lineage than the one that the same voters found anew. */
+    @Test
+    void stoppedVolatileNodeThatHasMissedARestartOfTheOthersAsksForItsOwn() throws Exception {
+        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1));
+        awaitReady(1);
+        for (int id = 2; id <= 3; id++) {
+            awaitNotReady(start(Fixed.NO_DATA_DIRECTORY, id, peers(1, 2, 3)), "waits to be added");
+        }
+        stop(1);
+        Election stopped = start(Fixed.NO_DATA_DIRECTORY, 1, peers(1, 2, 3));
+        awaitReady(1, 2, 3);
+        await(() -> stopped.leadership().leader().isPresent(), stopped::explain);
+        stopped.stop();
+        stop(2);
+        stop(3);
+        start(Fixed.NO_DATA_DIRECTORY, 2, peers(1, 2, 3));
+        start(Fixed.NO_DATA_DIRECTORY, 3, peers(1, 2, 3));
+        await(() -> elections.values().stream().anyMatch(Election::isLeader));
+
+        stopped.start();
+
+        awaitNotReady(stopped, "Restart this node");
+    }
+
     @Test
     void volatileNodeThatHasNeverVotedForgetsTheClusterAtStop() throws Exception {
         start(Fixed.NO_DATA_DIRECTORY, 1, peers(1));
@@ -474,7 +499,7 @@ class FoundingIT {
             newcomer.start();
         }
 
-        awaitReady(2, 3);
+        awaitReady(1, 2, 3);
     }
 
     /** Node 1 leaves the busy election closed after the edit, so only the term floor tells the new voters of its tokens. */
