@@ -94,7 +94,11 @@ final class Application implements ElectionMetrics {
     /** Blocks the event loop if a pause is due, which stands for a pause of the process. */
     @Override
     public void echo(int peer, long nanos) {
-        Time.sleep(machine.nextPauseMillis.getAndSet(0));
+        int millis = machine.nextPauseMillis.getAndSet(0);
+        if (millis > 0) {
+            judge.count("event loops", "paused");
+            Time.sleep(millis);
+        }
     }
 
     // --- called by the operations
@@ -124,19 +128,12 @@ final class Application implements ElectionMetrics {
         }));
     }
 
-    void stop() {
-        election.stop();
-        checkIdle();
-    }
-
-    void close() {
-        election.close();
+    void onClosed() {
         isClosed = true;
-        checkIdle();
         judge.applications.remove(this);
     }
 
-    private void checkIdle() {
+    void checkIdle() {
         if (election.isLeader() || working != null || elected != null) {
             judge.fail(IN_ORDER, this + " has stopped, but holds " + elected + " and works for " + working);
         }

@@ -217,7 +217,7 @@ final class Cluster {
             machines.forEach(Machine::healDatabase);
             isOver = true;
             judge.awaitAllFutures();
-            judge.await("nothing is left behind", () -> Leftovers.find(this));
+            judge.awaitDespiteStalls("nothing is left behind", () -> Leftovers.find(this));
         } finally {
             isOver = true;
             watching.join();

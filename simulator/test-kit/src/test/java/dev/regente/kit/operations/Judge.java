@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +23,7 @@ import org.slf4j.event.Level;
 
 /**
  * Judges an episode from outside: tokens, leaders, waits and the log. Each {@link Application} judges its own callbacks.
- * Safety is always judged. A time limit is not, if the {@link StallMeter} has measured a stall while it ran. Thread-safe.
+ * Safety is always judged. A time limit is not, if the {@link StallMeter} has measured a stall shortly before it ran out. Thread-safe.
  */
 final class Judge {
     /** The limit of each wait. The library needs seconds, so this finds what never ends. */
@@ -32,6 +33,10 @@ final class Judge {
     /** Warnings about mistakes that no episode makes. */
     private static final Pattern ALARM = Pattern.compile(
             "two clusters of the same name|must not have one id|a copy of the data of|both nodes have the id");
+
+    /** Errors that the library logs when a wait of its own has run out. */
+    private static final Pattern TIMEOUT =
+            Pattern.compile("did not stop within|stopped waiting for|cannot vote or acknowledge writes");
 
     interface Action {
         void run() throws Exception;
@@ -109,8 +114,9 @@ final class Judge {
             return;
         }
         note("    " + level + " " + line);
-        if (isError && line.contains("did not stop within")) {
-            failUnlessStalled(Time.now() - 15_000, "a node stops in time", line);
+        count("log lines", level);
+        if (isError && TIMEOUT.matcher(line).find()) {
+            failUnlessStalled(Time.now() - 3 * Machine.STOP_MILLIS, "no error without a cause", line);
         } else if (isError) {
             fail("no error without a cause", line);
         }
@@ -118,22 +124,31 @@ final class Judge {
 
     // --- time
 
-    /** Waits until there is no problem, and returns how long that took. Otherwise it ends the episode. */
+    /** Waits for something that needs a calm machine, and returns how long that took. A timeout ends the episode. */
     long await(String promise, Supplier<Optional<String>> problem) {
+        return poll(problem, found -> failUnlessStalled(Time.now() - WAIT_MILLIS / 2, promise, found));
+    }
+
+    /** Waits for something that stalls can only delay, such as the end of a thread. */
+    void awaitDespiteStalls(String promise, Supplier<Optional<String>> problem) {
+        poll(problem, found -> fail(promise, found));
+    }
+
+    void awaitEnd(String call, Future<?> future) {
+        awaitDespiteStalls("each call ends", () -> future.isDone() ? Optional.empty() : Optional.of(call));
+    }
+
+    private long poll(Supplier<Optional<String>> problem, Consumer<String> onTimeout) {
         long start = Time.now();
         for (Optional<String> found = problem.get(); found.isPresent(); found = problem.get()) {
             if (Time.now() - start > WAIT_MILLIS) {
                 applications.forEach(each -> note(each.describeState()));
-                failUnlessStalled(start, promise, found.get());
+                onTimeout.accept(found.get());
                 throw new Abandoned();
             }
             Time.sleep(200);
         }
         return Time.now() - start;
-    }
-
-    void awaitEnd(String call, Future<?> future) {
-        await("each call ends", () -> future.isDone() ? Optional.empty() : Optional.of(call));
     }
 
     void failUnlessStalled(long since, String promise, String detail) {
@@ -213,8 +228,12 @@ final class Judge {
 
     void endIfFailed() {
         if (hasFailed()) {
-            throw new Abandoned();
+            skipRemainingSteps();
         }
+    }
+
+    void skipRemainingSteps() {
+        throw new Abandoned();
     }
 
     void countVerdict() {

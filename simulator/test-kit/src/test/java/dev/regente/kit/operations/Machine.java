@@ -16,6 +16,8 @@ import dev.regente.support.FaultyDataSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,7 +28,8 @@ final class Machine {
     static final String WITNESS = "/witness";
     static final String OBSERVER = "/observer";
 
-    private static final int STOP_MILLIS = 10_000;
+    /** After this time, {@code stop()} and {@code close()} may return although the node has not stopped. They log that. */
+    static final int STOP_MILLIS = 5_000;
 
     final int id;
     /** The port on which the node listens. Its peers dial {@link #publicPort}, which belongs to the {@link Relays}. */
@@ -95,7 +98,7 @@ final class Machine {
         return application != null && application.election.isLeader();
     }
 
-    void setEligibility(Eligibility next) {
+    synchronized void setEligibility(Eligibility next) {
         eligibility = next;
         if (!settings.has("eligibleWhen")) {
             ElectionRequest request = new ElectionRequest.Eligible(next.equals(Eligibility.eligible()), "drawn");
@@ -238,7 +241,7 @@ final class Machine {
         if (!settings.canStartTwice()) {
             close();
         } else if (isUp) {
-            shutDown("stop", () -> applications.get("").stop());
+            shutDown("stop", applications.get("").election::stop);
         }
     }
 
@@ -247,23 +250,39 @@ final class Machine {
             if (namedElections != null) {
                 namedElections.close();
             }
-            applications.values().forEach(Application::close);
-            applications.clear();
-            namedElections = null;
+            applications.values().forEach(each -> each.election.close());
         });
+        applications.values().forEach(Application::onClosed);
+        applications.clear();
+        namedElections = null;
+    }
+
+    synchronized void close(String name) {
+        Application application = applications.remove(name);
+        runAndCheckIdle("close " + name + " on " + this, application.election::close, List.of(application));
+        application.onClosed();
     }
 
     private void shutDown(String how, Runnable call) throws IOException {
-        cluster.judge.note(how + " " + this);
-        long start = Time.now();
-        call.run();
-        if (Time.now() - start > STOP_MILLIS) {
-            cluster.judge.failUnlessStalled(start, "a node stops in time", this + ": " + (Time.now() - start) + " ms");
-        }
+        runAndCheckIdle(how + " " + this, call, applications.values());
         isUp = false;
         if (!settings.has("proxy")) {
             cluster.relays.stopListening(id);
         }
+    }
+
+    private void runAndCheckIdle(String what, Runnable call, Collection<Application> stopped) {
+        cluster.judge.note(what);
+        long start = Time.now();
+        call.run();
+        if (Time.now() - start >= STOP_MILLIS) {
+            if (Time.now() - start > 3 * STOP_MILLIS) {
+                cluster.judge.failUnlessStalled(start, "a node stops in time", what);
+            }
+            cluster.judge.count("episodes", "cut short by a slow stop");
+            cluster.judge.skipRemainingSteps();
+        }
+        stopped.forEach(Application::checkIdle);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -177,7 +178,7 @@ final class MemberOperations {
             }
         });
         try {
-            judge.awaitEnd(what, done);
+            judge.await("a command succeeds", () -> done.isDone() ? Optional.empty() : Optional.of(what));
         } finally {
             thread.get().interrupt();
         }

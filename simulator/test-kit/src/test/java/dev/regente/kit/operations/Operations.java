@@ -2,11 +2,14 @@ package dev.regente.kit.operations;
 
 import dev.regente.election.Eligibility;
 import dev.regente.support.FaultyDataSource;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -108,7 +111,21 @@ final class Operations {
 
     private void restart() throws Exception {
         stopOrClose(machine);
-        machine.start();
+        // An election that was only stopped accepts requests from other threads while it starts.
+        Application stopped = machine.applications.get("");
+        AtomicBoolean isStarting = new AtomicBoolean(stopped != null && dice.oneIn(2));
+        CompletableFuture<Void> requests = judge.inBackground(() -> {
+            while (isStarting.get()) {
+                stopped.election.stepDown(Duration.ZERO);
+                LockSupport.parkNanos(50_000);
+            }
+        });
+        try {
+            machine.start();
+        } finally {
+            isStarting.set(false);
+        }
+        judge.awaitEnd("a request during start()", requests);
     }
 
     private void stopOrClose(Machine target) throws Exception {
@@ -209,8 +226,7 @@ final class Operations {
     }
 
     private void closeName() {
-        judge.note("close " + election + " on " + machine);
-        machine.applications.remove(election).close();
+        machine.close(election);
         if (dice.oneIn(2)) {
             machine.open(election);
         }

@@ -59,5 +59,6 @@ class RandomOperationsIT {
         System.out.println(counts);
         assertThat(failures).isEmpty();
         assertThat(counts.get("episodes", "all")).isEqualTo(all.length);
+        assertThat(counts.get("log lines", "INFO")).as("lines that were judged").isPositive();
     }
 }

@@ -31,8 +31,8 @@ final class StallMeter implements AutoCloseable {
             while (!isClosed) {
                 probeBegan = Time.now();
                 Time.sleep(INTERVAL_MILLIS);
-                probe.write(ByteBuffer.allocate(1), 0);
-                probe.force(false);
+                probe.write(ByteBuffer.allocate(1));
+                probe.force(true);
                 if (isProbeLate()) {
                     lastStall = Time.now();
                 }

@@ -59,13 +59,6 @@ record Step(Kind kind, int seed) {
 
     /** Draws a first start in any order, and then other steps. {@code -Dregente.steps=START:1,SETTLE:0} overrides them. */
     static List<Step> drawPlan(Settings settings, Dice dice) {
-        String given = System.getProperty("regente.steps");
-        if (given != null) {
-            return Arrays.stream(given.split(","))
-                    .map(step -> step.split(":"))
-                    .map(parts -> new Step(Kind.valueOf(parts[0]), Integer.parseInt(parts[1])))
-                    .toList();
-        }
         List<Kind> kinds = Arrays.stream(Kind.values())
                 .filter(kind -> kind.applies.test(settings))
                 .flatMap(kind -> Collections.nCopies(kind.weight, kind).stream())
@@ -77,7 +70,14 @@ record Step(Kind kind, int seed) {
         for (int i = 6 + dice.below(13); i > 0; i--) {
             plan.add(new Step(dice.oneOf(kinds), dice.below(10_000)));
         }
-        return plan;
+        // The plan is drawn even if it is not used, so that the later draws of the episode stay the same.
+        String given = System.getProperty("regente.steps");
+        return given == null
+                ? plan
+                : Arrays.stream(given.split(","))
+                        .map(step -> step.split(":"))
+                        .map(parts -> new Step(Kind.valueOf(parts[0]), Integer.parseInt(parts[1])))
+                        .toList();
     }
 
     @Override
