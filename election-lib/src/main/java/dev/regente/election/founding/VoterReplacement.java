@@ -259,7 +259,10 @@ final class VoterReplacement {
                 && !own.isSettled
                 && peer.isRunning()
                 && own.voters().ids().equals(peer.voters().ids())) {
-            return lineage.differsFrom(peer.ranAs()) && peer.ranAs().equals(Lineage.foundedBy(peer.voters()));
+            return lineage.differsFrom(peer.ranAs())
+                    && peer.ranAs().equals(Lineage.foundedBy(peer.voters()))
+                    && peers.find(other -> other.isRunning() && other.ranAs().equals(lineage))
+                            .isEmpty();
         }
         // No lineage shows the descent if this node has none, or if diskless voters have all restarted.
         return (settings.isDiskless() || (lineage.isUnknown() && peer.termFloor() > 0))
