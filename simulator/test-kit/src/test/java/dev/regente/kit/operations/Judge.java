@@ -43,7 +43,7 @@ final class Judge {
     }
 
     /** Skips the remaining steps. */
-    private static final class Abandoned extends RuntimeException {
+    static final class Abandoned extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
@@ -228,12 +228,8 @@ final class Judge {
 
     void endIfFailed() {
         if (hasFailed()) {
-            skipRemainingSteps();
+            throw new Abandoned();
         }
-    }
-
-    void skipRemainingSteps() {
-        throw new Abandoned();
     }
 
     void countVerdict() {

@@ -280,7 +280,7 @@ final class Machine {
                 cluster.judge.failUnlessStalled(start, "a node stops in time", what);
             }
             cluster.judge.count("episodes", "cut short by a slow stop");
-            cluster.judge.skipRemainingSteps();
+            throw new Judge.Abandoned();
         }
         stopped.forEach(Application::checkIdle);
     }
