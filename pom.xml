@@ -111,7 +111,7 @@
     <picocli.version>4.7.7</picocli.version>
     <postgres-driver.version>42.7.15</postgres-driver.version>
     <postgres.version>18.6.0</postgres.version>
-    <selenium.version>4.53.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <slf4j.version>2.0.20</slf4j.version>
     <sqlite.version>3.55.0.0</sqlite.version>
@@ -272,7 +272,7 @@
         <!-- otherwise a dependency of the tests chooses the version in the archives, and their lists name another -->
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.20.0</version>
+        <version>3.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.jetty</groupId>

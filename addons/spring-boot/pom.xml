@@ -17,7 +17,7 @@
   <properties>
     <!-- Compiled against the oldest that is supported: what it calls is there in the newer ones too. The application has its own. -->
     <boot3.version>3.5.16</boot3.version>
-    <boot4.version>4.2.0</boot4.version>
+    <boot4.version>4.2.1</boot4.version>
     <!-- those of boot3.version -->
     <spring.version>6.2.19</spring.version>
     <hibernate.version>6.6.53.Final</hibernate.version>
