@@ -10,6 +10,7 @@ import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The links that are too slow for guarantee L1 because of the nodes' regions, in a network whose other links are fast
@@ -18,6 +19,7 @@ import java.util.List;
 final class DistantLinks {
     private final Conditions.Network network;
     private final List<Latency> tooSlow;
+    private final long excessNanos;
 
     DistantLinks(Scenario scenario) {
         this.network = scenario.network();
@@ -30,6 +32,15 @@ final class DistantLinks {
                         .toList()
                 : List.of();
         this.tooSlow = slow.size() < network.latencies().size() ? slow : List.of();
+        this.excessNanos = findSlowestNanos(latency -> true) - findSlowestNanos(latency -> !tooSlow.contains(latency));
+    }
+
+    private long findSlowestNanos(Predicate<Latency> counts) {
+        return network.latencies().stream()
+                .filter(counts)
+                .mapToLong(Latency::p99Nanos)
+                .max()
+                .orElseThrow();
     }
 
     private static boolean isFastEnough(Scenario scenario, Latency latency) {
@@ -42,6 +53,11 @@ final class DistantLinks {
 
     boolean exist() {
         return !tooSlow.isEmpty();
+    }
+
+    /** Returns by how much the slowest link is slower than all that are not distant; 0 if none is distant. */
+    long excessNanos() {
+        return excessNanos;
     }
 
     /** Returns whether the link between two nodes is too slow in either direction. */

@@ -133,7 +133,9 @@ final class NodeHealth implements Checker {
     private Problem diagnose(NodeId node) {
         Simulation.Impairment now = simulation.impairment(node);
         boolean isSlowed = now.eventNanos() > 0 || now.writeNanos() > 0;
-        String why = isSlowed ? assumptions.explainTooSlow(now.eventNanos(), now.writeNanos()) : null;
+        String why = isSlowed
+                ? assumptions.explainTooSlow(now.eventNanos(), now.writeNanos(), -distantLinks.excessNanos())
+                : null;
         if (why != null) {
             return new Problem(node + " is so slow that " + why, true, LASTING);
         }

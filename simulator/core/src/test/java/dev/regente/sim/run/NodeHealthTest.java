@@ -118,6 +118,12 @@ class NodeHealthTest {
             a: [1, 2], b: [3]      | a->b: 1ms, b->a: 450ms              | 1ms   |                           | true
             a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   | { at: 1s, crash: 1 }      | false
             a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   | { at: 1s, crash: 1, for: 1s } | true
+            a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   | { at: 1s, slow-disk: 1, by: 1ms } | true
+            a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   | { at: 1s, slow-disk: 1, by: 2s } | false
+            a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   | { at: 1s, slow-node: 2, by: 1ms } | true
+            a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   | { at: 1s, slow-node: 2, by: 200ms } | false
+            a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   | { at: 1s, slow-link: 1->2, by: 1ms } | true
+            a: [1, 2], b: [3]      | a--b: 220ms                         | 1ms   | { at: 1s, slow-link: 1->2, by: 220ms } | false
             a: [1, 2], b: [3]      | a--b: 220ms                         | 300ms |                           | false
             a: [1], b: [2], c: [3] | a--b: 220ms, a--c: 220ms, b--c: 220ms | 1ms |                           | false
             a: [1], b: [2], c: [3] | a--b: 220ms, a--c: 220ms, b--c: 150ms | 1ms |                           | true
