@@ -487,7 +487,7 @@ class Story {
   /** Says which of the nodes that rank above a new leader did not answer, and why they rank above it. */
   silenceOf(higher, answered, i, id) {
     const {say, ranks} = this, silent = higher.filter(each => !answered.has(each));
-    if (!ranks.matter) return higher.length > Story.FEW ? say.nobodyAnswered : say.noAnswer(higher);
+    if (!ranks.matter && silent.length === higher.length && silent.length > Story.FEW) return say.nobodyAnswered;
     const preferred = silent.filter(each => ranks.of(each, i).priority > ranks.of(id, i).priority), rest = silent.filter(each => !preferred.includes(each));
     return [preferred.length ? say.noAnswerOfPreferred(preferred) : "", rest.length ? say.noAnswer(rest) : ""].join(" ").trim();
   }

@@ -304,6 +304,18 @@ class StoryIT {
                 .isZero();
     }
 
+    /** Node 4 has lost its disk, and answers that it cannot lead. */
+    @Test
+    void nodeThatDeclinesIsNotBlamedForSilence() throws IOException {
+        runWithRoles(
+                "declines",
+                "bully",
+                "",
+                "{ at: 1s, crash: 1, for: 2s }, { at: 1s, crash: 4, for: 30ms }, { at: 1010ms, wipe: 4 }");
+
+        assertThat(storyOf("declines", "en")).contains("Node 3 leads").doesNotContain("did not answer");
+    }
+
     /** Each row ends with a pattern for a caption, in which # separates the text from the reason. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
