@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -119,19 +120,42 @@ class ForceAloneIT {
         running.clear();
     }
 
+    private static String[] awaitAdvisedCommand(Supplier<String> advice) {
+        Pattern printed = Pattern.compile("'regente (node force-alone [^']*)'");
+        await(() -> printed.matcher(advice.get()).find(), advice);
+        String line = printed.matcher(advice.get())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        return EditedSettingsIT.splitArguments(line).toArray(String[]::new);
+    }
+
+    @Test
+    void printedCommandWorksForAnObserverWhoseClusterIsGone() throws Exception {
+        List<String> voters = places;
+        places = List.of(voters.get(0), voters.get(1) + "/observer");
+        awaitReady(start(1, 2));
+        places = voters;
+        Election waiting = node(2, 2).build().start();
+        running.put(2, waiting);
+        await(() -> waiting.leadership().leader().isPresent(), waiting::explain);
+        running.remove(1).close();
+        String[] command = awaitAdvisedCommand(() -> waiting.whyMute().orElse(""));
+        assertThat(waiting.whyMute().orElseThrow()).contains("may hold the last copy");
+        stopAll();
+
+        assertThat(run(0, "yes\n", command)).contains("Node 2 is now the only voter");
+        running.put(2, node(2, 2).build().start());
+        await(running.get(2)::isLeader, running.get(2)::explain);
+    }
+
     @Test
     void printedCommandMakesTheNodeLeadAndDropsTheOthers() throws Exception {
         startAll(3);
         stopAll();
         start(1, 1);
-        Pattern printed = Pattern.compile("'regente (node force-alone [^']*)'");
-        await(() -> printed.matcher(output.toString(UTF_8)).find());
-        String line = printed.matcher(output.toString(UTF_8))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
-        String[] command = EditedSettingsIT.splitArguments(line).toArray(String[]::new);
+        String[] command = awaitAdvisedCommand(() -> output.toString(UTF_8));
         assertThat(run(1, "yes\n", command)).contains("is in use");
         stopAll();
 

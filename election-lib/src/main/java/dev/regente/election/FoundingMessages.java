@@ -100,8 +100,12 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
 
     private String describeWayOut() {
         return config.data()
-                .map(data -> ". If that cluster is gone for good, " + data + " may hold the last copy of its data. "
-                        + MemberClient.CHECK_DATA + ". To go on with that data, " + describeForce()
+                .map(data -> ". If that cluster is gone for good, " + data + " may hold the last copy of its data,"
+                        + " unless this node was never a member. " + MemberClient.CHECK_DATA
+                        + ". To go on with that data, "
+                        + describeForce(" --peers "
+                                + quote(config.self().number() + "="
+                                        + config.addresses().get(config.self())))
                         + ". To start anew, stop this node, and move " + data + " away")
                 .orElse(". If that cluster is gone for good, restart this node");
     }
@@ -122,8 +126,12 @@ record FoundingMessages(ElectionConfig config, FoundingSettings settings) {
     }
 
     private String describeForce() {
+        return describeForce("");
+    }
+
+    private String describeForce(String options) {
         return config.data()
-                .map(data -> "stop this node, and run 'regente node force-alone" + formatFile("--data", data)
+                .map(data -> "stop this node, and run 'regente node force-alone" + formatFile("--data", data) + options
                         + formatSecurityOptions(config.self()) + "', which says what may be lost, and asks")
                 .orElse("stop all nodes, and start them with the same peers");
     }
