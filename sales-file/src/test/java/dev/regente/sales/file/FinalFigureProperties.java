@@ -30,6 +30,9 @@ import net.jqwik.api.statistics.Statistics;
 /** Any {@link TillTable} gives its true sum, or a question that offers it, unless no reader could know that sum. */
 @Tag("slow")
 class FinalFigureProperties {
+    /** From a new seed the share varies with a standard error of one point, so a sweep allows three points less. */
+    private static final int MIN_PERCENT_WITHOUT_QUESTION = Boolean.getBoolean("regente.long") ? 12 : 15;
+
     /** What a table says about its true sum. Each shape but the first also fits a table with another true sum. */
     enum Shape {
         READABLE,
@@ -75,7 +78,7 @@ class FinalFigureProperties {
             assertThat(outcome).as("%s in%n%s", table.trueSum(), table.text()).isNotEqualTo(Outcome.WRONG);
             // A reader that always asks, or that offers the columns in any order, must fail too.
             Statistics.label("outcome").collect(outcome).coverage(outcomes -> {
-                outcomes.check(Outcome.TRUE_SUM).percentage(share -> share >= 15);
+                outcomes.check(Outcome.TRUE_SUM).percentage(share -> share >= MIN_PERCENT_WITHOUT_QUESTION);
                 outcomes.check(Outcome.OFFERED).percentage(share -> share <= 12);
             });
             Stream.of(TillTable.Column.values()).forEach(column -> Statistics.label(column.name())

@@ -85,9 +85,16 @@ class CaptionProperties {
                 List.of(2),
                 List.of(1),
                 List.of("{ at: 40130us, elect: 1 }", "{ at: 41260us, elect: 3 }"));
+        Exercise skipsAllOtherNodes = new Exercise(
+                "ring",
+                false,
+                List.of(2, 0, 1),
+                List.of(1),
+                List.of(0, 2),
+                List.of("{ at: 1130us, crash: 0, silent: true }", "{ at: 3260us, elect: 2 }"));
         return Arbitraries.frequencyOf(
                 Tuple.of(49, Arbitraries.randomValue(CaptionProperties::draw)),
-                Tuple.of(1, Arbitraries.of(withoutRoomForALabel, joinedWhileANodeIsSkipped)));
+                Tuple.of(1, Arbitraries.of(withoutRoomForALabel, joinedWhileANodeIsSkipped, skipsAllOtherNodes)));
     }
 
     private static Exercise draw(Random random) {
@@ -315,7 +322,10 @@ class CaptionProperties {
                         && named.stream().allMatch(to -> trace.sentBy(node, at)
                                 .anyMatch(sent -> sent.to() == to && is(sent, "OK")));
             } else if (reason.endsWith("in the list")) {
-                return trace.receivedBy(node, at)
+                // A node that has skipped all others keeps the list that it sent last.
+                Stream<Message> skipped = trace.sentBy(node, at - TIMEOUT)
+                        .filter(sent -> sent.arrival() < 0 && exercise.successorOf(sent.to()) == node);
+                return Stream.concat(trace.receivedBy(node, at), skipped)
                         .map(got -> parseNodes(got.label().content()))
                         .anyMatch(list -> list.contains(named.get(0))
                                 && list.stream().noneMatch(id -> exercise.beats(id, named.get(0))));
