@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TenantTables {
     private static final Log LOG = Log.of("dev.regente.election.jdbc.Tables");
+
+    /** How long a lookup on H2 waits for another one, whose database may hang. */
+    static final long H2_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final Lock H2_LOOKUP = new ReentrantLock();
 
     private final AtomicReference<@Nullable List<String>> searchPath = new AtomicReference<>();
     private final Map<String, Table> found = new ConcurrentHashMap<>();
@@ -56,12 +64,32 @@ public final class TenantTables {
     public Table findOrCreate(Connection connection, TableLocation place, String name, Definition definition)
             throws SQLException {
         if (!found.containsKey(name)) {
-            Table first = lookUpOrCreate(connection, place, name, definition);
-            if (found.putIfAbsent(name, first) == null) {
-                LOG.info("Regente uses the table {}", first.name());
+            boolean isLocked = Dialect.of(connection) == Dialect.H2 && tryLockH2();
+            try {
+                Table first = lookUpOrCreate(connection, place, name, definition);
+                if (found.putIfAbsent(name, first) == null) {
+                    LOG.info("Regente uses the table {}", first.name());
+                }
+            } finally {
+                if (isLocked) {
+                    H2_LOOKUP.unlock();
+                }
             }
         }
         return found.get(name);
+    }
+
+    /**
+     * H2 shows a new table before its primary key, and drops it again if duplicate rows arrive in between. So the
+     * instances of one process look up their tables in turn.
+     */
+    private static boolean tryLockH2() {
+        try {
+            return H2_LOOKUP.tryLock(H2_WAIT_NANOS, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     private Table lookUpOrCreate(Connection connection, TableLocation place, String name, Definition definition)

@@ -72,7 +72,15 @@ class JdbcGuardDialectTest {
         @Override
         protected DataSource database() {
             DatabaseMetaData metadata = mock(DatabaseMetaData.class, any -> product);
-            return JdbcCall.intercept(h2, call -> call.hasName("getMetaData") ? metadata : send(call));
+            return JdbcCall.intercept(h2, call -> {
+                if (call.sql().startsWith("CREATE TABLE") || call.sql().endsWith("WHERE 1 = 0")) {
+                    // Unlike H2, these databases show a new table only together with its primary key.
+                    synchronized (h2) {
+                        return call.proceed();
+                    }
+                }
+                return call.hasName("getMetaData") ? metadata : send(call);
+            });
         }
 
         Object send(JdbcCall call) throws Throwable {
