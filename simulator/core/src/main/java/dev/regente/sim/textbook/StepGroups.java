@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Groups the steps that can share a sentence, without changing the order of any one node's steps. */
 final class StepGroups {
@@ -46,18 +47,19 @@ final class StepGroups {
             Series next = Collections.min(queues.stream().map(Deque::getFirst).toList(), order);
             Step step = next.toStep();
             String summary = summarize.apply(step);
-            boolean areAllSame = true;
+            Predicate<Series> isSame =
+                    own -> areAlike(own.step(), step) && own.others().equals(next.others());
+            Predicate<Series> sharesSummary = own -> summary != null && summary.equals(summarize.apply(own.toStep()));
+            // The same step may have another summary: its receiver can be the next node of only one sender.
+            boolean isSummarized = queues.stream().map(Deque::getFirst).anyMatch(sharesSummary.and(isSame.negate()));
             Set<Integer> nodes = new TreeSet<>();
             for (Deque<Series> queue : queues) {
-                Series own = queue.getFirst();
-                boolean isSame = areAlike(own.step(), step) && own.others().equals(next.others());
-                if (isSame || (summary != null && summary.equals(summarize.apply(own.toStep())))) {
-                    areAllSame &= isSame;
+                if ((isSummarized ? sharesSummary : isSame).test(queue.getFirst())) {
                     nodes.add(queue.removeFirst().step().node());
                 }
             }
             queues.removeIf(Deque::isEmpty);
-            groups.add(new Group(step, nodes, areAllSame ? null : summary));
+            groups.add(new Group(step, nodes, isSummarized ? summary : null));
         }
         return groups;
     }

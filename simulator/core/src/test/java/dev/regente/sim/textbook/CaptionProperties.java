@@ -92,9 +92,18 @@ class CaptionProperties {
                 List.of(1),
                 List.of(0, 2),
                 List.of("{ at: 1130us, crash: 0, silent: true }", "{ at: 3260us, elect: 2 }"));
+        Exercise waitsForTheSuccessorOfAnother = new Exercise(
+                "ring",
+                false,
+                IntStream.range(0, 8).boxed().toList(),
+                List.of(7, 1, 0, 4),
+                List.of(6, 5, 3, 2),
+                List.of("{ at: 7130us, restart: 0 }"));
+        // Only the first and the last value of a list are edge cases, which are always tried.
         return Arbitraries.frequencyOf(
-                Tuple.of(49, Arbitraries.randomValue(CaptionProperties::draw)),
-                Tuple.of(1, Arbitraries.of(withoutRoomForALabel, joinedWhileANodeIsSkipped, skipsAllOtherNodes)));
+                Tuple.of(98, Arbitraries.randomValue(CaptionProperties::draw)),
+                Tuple.of(1, Arbitraries.of(withoutRoomForALabel, joinedWhileANodeIsSkipped)),
+                Tuple.of(1, Arbitraries.of(skipsAllOtherNodes, waitsForTheSuccessorOfAnother)));
     }
 
     private static Exercise draw(Random random) {
