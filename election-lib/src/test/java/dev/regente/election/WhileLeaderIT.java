@@ -314,6 +314,44 @@ class WhileLeaderIT {
         await(() -> next.handOff(transfer.target().number()).join().done());
     }
 
+    /** Ends the leadership of a single node, and lets it win as if its kernel had not yet learned of the old task. */
+    private static void electBesideOldTask(Election node) {
+        ElectionDriver driver = node.local().requireDriver();
+        long token = node.lead().orElseThrow().token();
+        driver.loop().runOnLoop(() -> {
+            driver.ask(new ElectionAsk.Expired(token));
+            driver.loop().runOnLoop(() -> driver.ask(new ElectionAsk.Eligible(true, "")));
+        });
+    }
+
+    private void letOldTaskReturn() {
+        mayReturn.release();
+        await(() -> !nodes.get(1).local().state.task.isLeftOver());
+    }
+
+    @Test
+    void newLeaderGoesOnIfItsOldTaskReturnsDuringTheNoticeOfItsElection() throws Exception {
+        List<Long> tokens = new CopyOnWriteArrayList<>();
+        // This call runs on the event loop, between the driver's two checks for a left-over task.
+        ElectionMetrics pausesLoop = new ElectionMetrics() {
+            @Override
+            public void elected(long token) {
+                tokens.add(token);
+                if (tokens.size() == 2) {
+                    letOldTaskReturn();
+                }
+            }
+        };
+        Election node = startAlone(it -> it.metrics(pausesLoop).whileLeader(createTask(1), NO_LIMIT));
+        awaitWorker();
+        electBesideOldTask(node);
+
+        await(() -> work.size() >= 4 || tokens.size() > 2, () -> work);
+        // A step-down would have ended the leadership before the loop runs another task.
+        node.local().requireDriver().loop().submit(() -> true).join();
+        assertThat(node.lead().map(Lead::token)).as("the second leadership").contains(tokens.get(1));
+    }
+
     @Test
     void newTokenIsNoLossButItsTaskWaits() throws Exception {
         List<RevokeReason> reasons = new CopyOnWriteArrayList<>();
