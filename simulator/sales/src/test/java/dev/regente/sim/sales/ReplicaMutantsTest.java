@@ -131,6 +131,12 @@ class ReplicaMutantsTest {
         }
     }
 
+    /** In this run, node 3 crashes while restored node 1 still writes the snapshot with which it has caught up. */
+    @Test
+    void restoredDiskIsJudgedOnlyOnceItsCatchUpIsDurable() {
+        assertThat(violations(Set.of(), RandomWorkload.RETURNS, 137_744_040)).isEmpty();
+    }
+
     private static List<Violation> violations(Set<ReplicaRule> removed, RandomWorkload storm, long seed) {
         WorstCaseElectionSimulation election = new WorstCaseElectionSimulation(NODES, removed, storm);
         Simulation simulation =
