@@ -50,6 +50,7 @@ final class Machine {
     volatile boolean isLateComer;
     volatile boolean joins;
     volatile boolean replacesDisk;
+    volatile boolean hasLostDisk;
 
     private final Cluster cluster;
     private final Settings settings;

@@ -90,10 +90,23 @@ final class MemberOperations {
             return false;
         }
         beginChange();
-        run("promote " + observer, () -> cluster.createClient().add(observer.id, observer.address(), judge::note));
+        run("promote " + observer, () -> giveVote(observer));
         observer.role = Machine.VOTER;
         endChange();
         return true;
+    }
+
+    /** Forces the change only if the refusal advises that, and the observer's earlier disk is really gone. */
+    private void giveVote(Machine observer) throws Exception {
+        try {
+            cluster.createClient().add(observer.id, observer.address(), judge::note);
+        } catch (Members.RefusedException e) {
+            if (!observer.hasLostDisk || !e.getMessage().contains("--force if the earlier disk is gone")) {
+                throw e;
+            }
+            judge.count("commands", "forced as advised");
+            cluster.createClient().forced().add(observer.id, observer.address(), judge::note);
+        }
     }
 
     boolean remove() throws Exception {
@@ -258,6 +271,7 @@ final class MemberOperations {
         removeDisk(machine);
         delete(backupOf(machine));
         machine.replacesDisk = true;
+        machine.hasLostDisk = true;
         return startSometimes(machine);
     }
 
