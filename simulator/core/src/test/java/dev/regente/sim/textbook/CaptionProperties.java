@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -99,11 +100,29 @@ class CaptionProperties {
                 List.of(7, 1, 0, 4),
                 List.of(6, 5, 3, 2),
                 List.of("{ at: 7130us, restart: 0 }"));
+        Exercise passesAListToItself = new Exercise(
+                "ring",
+                true,
+                List.of(1, 2, 0),
+                List.of(1),
+                List.of(2, 0),
+                List.of(
+                        "{ at: 3130us, crash: 2, silent: true }",
+                        "{ at: 10260us, restart: 2 }",
+                        "{ at: 14390us, elect: 2 }"));
+        Exercise startsBeforeTheLastAcknowledgement = new Exercise(
+                "ring",
+                false,
+                List.of(0, 1, 2, 3, 4),
+                List.of(),
+                List.of(2),
+                List.of("{ at: 7130us, crash: 4, silent: true }", "{ at: 10260us, elect: 2 }"));
         // Only the first and the last value of a list are edge cases, which are always tried.
         return Arbitraries.frequencyOf(
                 Tuple.of(98, Arbitraries.randomValue(CaptionProperties::draw)),
                 Tuple.of(1, Arbitraries.of(withoutRoomForALabel, joinedWhileANodeIsSkipped)),
-                Tuple.of(1, Arbitraries.of(skipsAllOtherNodes, waitsForTheSuccessorOfAnother)));
+                Tuple.of(1, Arbitraries.of(skipsAllOtherNodes, waitsForTheSuccessorOfAnother)),
+                Tuple.of(1, Arbitraries.of(passesAListToItself, startsBeforeTheLastAcknowledgement)));
     }
 
     private static Exercise draw(Random random) {
@@ -171,15 +190,21 @@ class CaptionProperties {
                 .coverage(counts -> counts.check("only in the text").count(count -> count >= 1));
     }
 
-    /** An election is over when no message is in transit and no node waits: in a ring, for a node that it will skip. */
+    /**
+     * An election is over when no message is in transit and no node waits. In a ring, a sender waits one timeout at most for
+     * its acknowledgement. An election surely goes on until the message has arrived, or its receiver is skipped.
+     */
     @Property(tries = 100, seed = "1", edgeCases = EdgeCasesMode.FIRST)
     void turnaroundHasNoQuietTimeAndSplitsNoRingElection(@ForAll("exercises") Exercise exercise) {
         ExerciseResult answer =
                 TextbookExerciseRunner.runAndRecordRounds(exercise.scenario()).answer();
         List<Message> messages =
                 new ExerciseTrace(exercise.scenario()).messages().toList();
-        List<Long> busy = measureBusyTimes(messages, exercise.isRing());
-        long longest = busy.stream().mapToLong(Long::longValue).max().orElse(0);
+        long wait = exercise.isRing() ? TIMEOUT : BULLY_WAIT;
+        long longest = measureBusyTimes(messages, exercise.isRing(), message -> message.at() + wait).stream()
+                .mapToLong(Long::longValue)
+                .max()
+                .orElse(0);
         Statistics.label("elections")
                 .collect(exercise.isRing(), answer.turnaroundNanos().size() > 1)
                 .coverage(counts -> {
@@ -189,12 +214,14 @@ class CaptionProperties {
 
         assertThat(answer.turnaroundNanos()).allMatch(nanos -> nanos <= longest, "at most " + longest);
         if (exercise.isRing()) {
+            List<Long> busy = measureBusyTimes(messages, true, message -> findEndOfHop(message, messages));
             assertThat(answer.turnaroundNanos()).hasSizeLessThanOrEqualTo(busy.size());
         }
     }
 
     /** Returns the lengths of the periods in which a message is in transit, or a node may wait for one. */
-    private static List<Long> measureBusyTimes(List<Message> messages, boolean isRing) {
+    private static List<Long> measureBusyTimes(
+            List<Message> messages, boolean isRing, ToLongFunction<Message> busyUntil) {
         List<Long> lengths = new ArrayList<>();
         long begin = 0;
         long end = -1;
@@ -203,8 +230,10 @@ class CaptionProperties {
                 begin = message.at();
                 lengths.add(0L);
             }
-            end = Math.max(end, isRing ? findEndOfHop(message, messages) : message.at() + BULLY_WAIT);
-            lengths.set(lengths.size() - 1, Math.max(end, message.at() + TIMEOUT) - begin);
+            end = Math.max(end, busyUntil.applyAsLong(message));
+            // A ring decides only when a message is sent or arrives; the lowest node of Bully may win in silence.
+            long last = isRing ? Math.max(message.at(), message.arrival()) : end;
+            lengths.set(lengths.size() - 1, Math.max(lengths.get(lengths.size() - 1), last - begin));
         }
         return lengths;
     }
