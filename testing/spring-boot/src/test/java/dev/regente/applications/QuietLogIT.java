@@ -4,6 +4,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Election;
+import dev.regente.election.ElectionRequest;
 import dev.regente.election.spring.ElectionCustomizer;
 import dev.regente.election.spring.LeaderOnly;
 import dev.regente.support.KubeApiServer;
@@ -170,7 +171,7 @@ class QuietLogIT {
                 .isEqualTo(!SpringBootVersion.getVersion().startsWith("3.0."));
     }
 
-    /** Starts the instances for the first time, transfers the leadership, and stops each leader in turn. */
+    /** Starts the instances for the first time, renews the token, transfers the leadership, and stops each leader in turn. */
     private void checkLifeCycle(int size, IntFunction<List<String>> settings) throws Exception {
         List<String> beforeLeader;
         Instant delayEnd;
@@ -195,6 +196,7 @@ class QuietLogIT {
             awaitWork(first);
             await("all have their votes", () -> nodes.stream()
                     .allMatch(node -> node.getBean(Election.class).whyMute().isEmpty()));
+            renewToken(first);
             var second = nodes.get((nodes.indexOf(first) + 1) % size);
             instances.transfer(first, second);
             awaitWork(second);
@@ -222,6 +224,15 @@ class QuietLogIT {
     private static ConfigurableApplicationContext awaitLeader(List<ConfigurableApplicationContext> nodes) {
         await("an instance leads", () -> nodes.stream().anyMatch(Instances::leads));
         return nodes.stream().filter(Instances::leads).findAny().orElseThrow();
+    }
+
+    /** A healthy leader also takes a new token by itself, if a rival has campaigned in a higher term. */
+    private static void renewToken(ConfigurableApplicationContext leader) {
+        Election election = leader.getBean(Election.class);
+        long floor = election.leadership().term() + 10;
+        election.control().request(new ElectionRequest.TermFloor(floor));
+        await("a new token", () -> election.lead().filter(lead -> lead.token() > floor).isPresent());
+        awaitWork(leader);
     }
 
     /** Waits until the component runs on this instance, and each job has run once more. */

@@ -12,6 +12,7 @@ import dev.regente.election.EligibilityCheck;
 import dev.regente.election.Lead;
 import dev.regente.election.Preemption;
 import dev.regente.election.RevokeReason;
+import dev.regente.election.loop.LogQueue;
 import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.election.testing.FakeElection;
 import dev.regente.support.LeadershipEnd;
@@ -195,7 +196,16 @@ class LeadershipEndIT {
                 "regente.bind=" + peers.substring(2, peers.indexOf(',')),
                 "regente.data=" + directory.resolve("n1"),
                 "regente.stop-timeout=" + limit());
-        check(context.getBean(Election.class), context::close);
+        try (CapturedLog log = new CapturedLog()) {
+            check(context.getBean(Election.class), context::close);
+            String warning = "leadership was lost while the components";
+            if (end.outcome() == Outcome.NOBODY_WAITS) {
+                await(() -> log.text().contains(warning), log::text);
+            } else {
+                LogQueue.SHARED.flush();
+                assertThat(log.text()).doesNotContain(warning);
+            }
+        }
     }
 
     private void check(Election first, Runnable close) throws Exception {

@@ -6,6 +6,7 @@ import dev.regente.election.Election;
 import dev.regente.election.Eligibility;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
+import dev.regente.election.RevokeReason;
 import dev.regente.election.Safety;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.spring.LeaderOnly;
@@ -43,6 +44,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     private final JobGroup group;
     private final Duration timeout;
     private final Semaphore changes = new Semaphore(0);
+    private final LossWarning lossWarning = new LossWarning();
 
     private volatile boolean running;
     private volatile @Nullable Thread thread;
@@ -76,6 +78,17 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     /** Makes the watcher thread check the leadership now. Does not block. */
     public void wakeWatcher() {
         changes.release();
+    }
+
+    /** Declares that the election will call {@link #onRevoked}. An election of the application's own does not. */
+    public void expectRevocations() {
+        lossWarning.expectReasons();
+    }
+
+    /** Records why a leadership has ended, and wakes the watcher thread. Does not block. */
+    public void onRevoked(Lead lead, RevokeReason reason) {
+        lossWarning.onRevoked(lead, reason);
+        wakeWatcher();
     }
 
     /** Returns a message if a component has failed to stop in time, in which case this process should be restarted. */
@@ -150,7 +163,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
 
     private void runComponentsWhileLeader(LeaderElection election) throws InterruptedException {
         finder.components().forEach(each -> each.stopIfStartedByOthers(this::wakeWatcher));
-        stopAll(null);
+        stopAll(election, null);
         Lead lead = election.lead().orElse(null);
         if (lead == null || !group.runningWork().tryBeginWork(String.join(", ", componentNames()))) {
             return;
@@ -161,7 +174,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
         boolean stepsDown;
         try {
             stepsDown = !startAndSuperviseAll(lead, mayStepDown);
-            stopAll(lead);
+            stopAll(election, lead);
         } finally {
             group.runningWork().endWork();
         }
@@ -212,18 +225,21 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
      * Stops the components, and blocks until all of them have stopped. While the leadership lasts they are stopped one
      * by one in reverse order; once it has ended, all at once.
      */
-    private void stopAll(@Nullable Lead lead) throws InterruptedException {
+    private void stopAll(LeaderElection election, @Nullable Lead lead) throws InterruptedException {
         long began = System.nanoTime();
         List<LeaderOnlyComponent> remaining = new ArrayList<>(finder.components());
         Collections.reverse(remaining);
         remaining.removeIf(LeaderOnlyComponent::hasStopped);
-        if (!remaining.isEmpty() && lead != null && !lead.isValid()) {
-            LOG.warn(
-                    "leadership was lost while the components {} were running, so the next leader may start"
-                            + " them before they have stopped here",
-                    componentNames());
-        }
+        Lead watched = lead;
         while (!remaining.isEmpty()) {
+            if (watched != null && !watched.isValid()) {
+                lossWarning.warnUnlessRenewed(election, watched, this::warnOfLoss);
+                watched = null;
+            }
+            if (watched == null) {
+                // The leadership with the next token may be lost too before the components have stopped.
+                watched = election.lead().orElse(null);
+            }
             if (stuck == null && hasElapsed(timeout, began)) {
                 stuck = remaining.stream().map(LeaderOnlyComponent::name).toList()
                         + " did not stop within regente.stop-timeout, " + timeout.toMillis() + " ms";
@@ -238,6 +254,13 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
             remaining.removeIf(LeaderOnlyComponent::hasStopped);
         }
         stuck = null;
+    }
+
+    private void warnOfLoss() {
+        LOG.warn(
+                "leadership was lost while the components {} were running, so the next leader may start"
+                        + " them before they have stopped here",
+                componentNames());
     }
 
     private void stopAtOnce(LeaderOnlyComponent component) {

@@ -1,0 +1,138 @@
+package dev.regente.election.spring;
+
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.Election;
+import dev.regente.election.ElectionMetrics;
+import dev.regente.election.ElectionRequest;
+import dev.regente.election.LeaderElection;
+import dev.regente.election.RevokeReason;
+import dev.regente.election.loop.LogQueue;
+import dev.regente.election.testing.FakeElection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+
+/** Tests that a new token is not reported as a lost leadership. {@link LeadershipEndIT} covers the other ends of a leadership. */
+class LossWarningIT {
+    private static final String WARNING = "leadership was lost while the components";
+
+    private static volatile LossWarningIT current;
+
+    private final CapturedLog log = new CapturedLog();
+    private final Instances instances = new Instances();
+    private final CompletableFuture<Void> stopBegun = new CompletableFuture<>();
+    private final CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+    private volatile long runningToken;
+
+    @LeaderOnly
+    static class Feed implements SmartLifecycle {
+        private final LossWarningIT test = current;
+        private final LeaderElection election;
+
+        Feed(LeaderElection election) {
+            this.election = election;
+        }
+
+        @Override
+        public void start() {
+            test.runningToken = election.lead().orElseThrow().token();
+        }
+
+        @Override
+        public void stop() {
+            test.stopBegun.complete(null);
+            test.mayEnd.join();
+            test.runningToken = 0;
+        }
+
+        @Override
+        public boolean isRunning() {
+            return test.runningToken > 0;
+        }
+    }
+
+    static class NoDelay {}
+
+    /** Holds the event loop between the old token and the new one, until the component begins to stop. */
+    static class SlowEventLoop {
+        @Bean
+        ElectionMetrics metrics() {
+            LossWarningIT test = current;
+            return new ElectionMetrics() {
+                @Override
+                public void revoked(RevokeReason reason, long tenureNanos) {
+                    test.stopBegun.join();
+                }
+            };
+        }
+    }
+
+    /** Holds up the callback that gives the reason. */
+    static class SlowListener {
+        private final LossWarningIT test = current;
+
+        @EventListener
+        void on(LeadershipEvent.Elected event) {
+            test.mayEnd.join();
+        }
+    }
+
+    static class Fake {
+        @Bean
+        FakeElection election() {
+            return FakeElection.leading();
+        }
+    }
+
+    @AfterEach
+    void closeAll() {
+        stopBegun.complete(null);
+        mayEnd.complete(null);
+        instances.close();
+        log.close();
+    }
+
+    private <T> T startLeader(Class<T> election, Class<?> beans) {
+        current = this;
+        var context = instances.start(
+                "a",
+                List.of(Instances.Database.class, Instances.ReadyAtOnce.class, Feed.class, beans),
+                "regente.lease=2m");
+        await("the component runs", () -> runningToken > 0);
+        return context.getBean(election);
+    }
+
+    private void assertNoWarning() {
+        LogQueue.SHARED.flush();
+        assertThat(log.text()).doesNotContain(WARNING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {NoDelay.class, SlowEventLoop.class, SlowListener.class})
+    void newTokenRestartsComponentWithoutWarning(Class<?> delay) {
+        startLeader(Election.class, delay).control().request(new ElectionRequest.TermFloor(50));
+        await("the component stops", stopBegun::isDone);
+        mayEnd.complete(null);
+        await("the component has the new token", () -> runningToken > 50);
+        instances.close();
+        assertNoWarning();
+    }
+
+    /** An election of the application's own gives no reasons. */
+    @Test
+    void lossDuringStopForNewTokenIsReported() {
+        FakeElection election = startLeader(FakeElection.class, Fake.class).lead(50);
+        await("the component stops", stopBegun::isDone);
+        assertNoWarning();
+        election.loseLeader();
+        await(() -> log.text().contains(WARNING), log::text);
+    }
+}
