@@ -2,10 +2,9 @@ package dev.regente.applications;
 
 import static dev.regente.support.Await.await;
 
+import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.support.Programs;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,9 +26,7 @@ final class Processes implements AutoCloseable {
     }
 
     static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
+        return LoopbackPorts.find(1).get(0);
     }
 
     Path directory() {

@@ -7,6 +7,7 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.spring.ElectionCustomizer;
 import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.support.KubeApiServer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -123,13 +124,7 @@ class QuietLogIT {
 
     @Test
     void majorityElectsQuietly() throws Exception {
-        List<String> addresses = new ArrayList<>();
-        while (addresses.size() < 3) {
-            String address = "127.0.0.1:" + Processes.freePort();
-            if (!addresses.contains(address)) {
-                addresses.add(address);
-            }
-        }
+        List<String> addresses = LoopbackPorts.find(3).stream().map(port -> "127.0.0.1:" + port).toList();
         checkLifeCycle(
                 3,
                 node -> List.of(
