@@ -52,6 +52,8 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     private volatile @Nullable String stuck;
     /** The leadership in which all components that can start have started, or null. */
     private volatile @Nullable Lead startedIn;
+    /** The token of the last leadership that has ended for another reason than a new token, or 0. */
+    private volatile long lostToken;
 
     /**
      * Whether this node has stepped down because a component failed to start, and has not started all components since.
@@ -87,6 +89,9 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
 
     /** Records why a leadership has ended, and wakes the watcher thread. Does not block. */
     public void onRevoked(Lead lead, RevokeReason reason) {
+        if (reason != RevokeReason.RENEWED && lead.hasToken()) {
+            lostToken = lead.token();
+        }
         lossWarning.onRevoked(lead, reason);
         wakeWatcher();
     }
@@ -113,14 +118,14 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
 
     /**
      * Returns whether this node may be the leader. It may unless a component has failed to stop in time. In that case a
-     * current leader keeps its leadership, so that no other node starts the same component, but the node cannot win a
-     * new election.
+     * current leader keeps its leadership, also with a new token, so that no other node starts the same component, but
+     * the node cannot win a new election.
      */
     public Eligibility eligibility() {
         Lead lead = startedIn;
+        boolean hasLedSinceStart = lead != null && (lead.isValid() || (lead.hasToken() && lead.token() > lostToken));
         return whyStuck()
-                .map(why ->
-                        lead != null && lead.isValid() ? Eligibility.notEligible(why) : Eligibility.mustNotLead(why))
+                .map(why -> hasLedSinceStart ? Eligibility.notEligible(why) : Eligibility.mustNotLead(why))
                 .orElse(Eligibility.eligible());
     }
 

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionMetrics;
 import dev.regente.election.ElectionRequest;
+import dev.regente.election.Eligibility.Verdict;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.RevokeReason;
 import dev.regente.election.loop.LogQueue;
+import dev.regente.election.spring.internal.components.LeaderOnlyComponents;
 import dev.regente.election.testing.FakeElection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,15 +18,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 
-/** Tests that a new token is not reported as a lost leadership. {@link LeadershipEndIT} covers the other ends of a leadership. */
-class LossWarningIT {
+/** Tests that components do not take a new token for a lost leadership. {@link LeadershipEndIT} covers the other ends of a leadership. */
+class NewTokenIT {
     private static final String WARNING = "leadership was lost while the components";
 
-    private static volatile LossWarningIT current;
+    private static volatile NewTokenIT current;
 
     private final CapturedLog log = new CapturedLog();
     private final Instances instances = new Instances();
@@ -34,7 +38,7 @@ class LossWarningIT {
 
     @LeaderOnly
     static class Feed implements SmartLifecycle {
-        private final LossWarningIT test = current;
+        private final NewTokenIT test = current;
         private final LeaderElection election;
 
         Feed(LeaderElection election) {
@@ -65,7 +69,7 @@ class LossWarningIT {
     static class SlowEventLoop {
         @Bean
         ElectionMetrics metrics() {
-            LossWarningIT test = current;
+            NewTokenIT test = current;
             return new ElectionMetrics() {
                 @Override
                 public void revoked(RevokeReason reason, long tenureNanos) {
@@ -77,7 +81,7 @@ class LossWarningIT {
 
     /** Holds up the callback that gives the reason. */
     static class SlowListener {
-        private final LossWarningIT test = current;
+        private final NewTokenIT test = current;
 
         @EventListener
         void on(LeadershipEvent.Elected event) {
@@ -100,14 +104,15 @@ class LossWarningIT {
         log.close();
     }
 
-    private <T> T startLeader(Class<T> election, Class<?> beans) {
+    private ConfigurableApplicationContext startLeader(Class<?> beans, String stopTimeout) {
         current = this;
         var context = instances.start(
                 "a",
                 List.of(Instances.Database.class, Instances.ReadyAtOnce.class, Feed.class, beans),
-                "regente.lease=2m");
+                "regente.lease=2m",
+                "regente.stop-timeout=" + stopTimeout);
         await("the component runs", () -> runningToken > 0);
-        return context.getBean(election);
+        return context;
     }
 
     private void assertNoWarning() {
@@ -118,7 +123,7 @@ class LossWarningIT {
     @ParameterizedTest
     @ValueSource(classes = {NoDelay.class, SlowEventLoop.class, SlowListener.class})
     void newTokenRestartsComponentWithoutWarning(Class<?> delay) {
-        startLeader(Election.class, delay).control().request(new ElectionRequest.TermFloor(50));
+        startLeader(delay, "5m").getBean(Election.class).control().request(new ElectionRequest.TermFloor(50));
         await("the component stops", stopBegun::isDone);
         mayEnd.complete(null);
         await("the component has the new token", () -> runningToken > 50);
@@ -126,10 +131,27 @@ class LossWarningIT {
         assertNoWarning();
     }
 
+    /** Otherwise another node would start the component that still runs here. */
+    @Test
+    void stopThatHangsAfterNewTokenKeepsTheLeadership() {
+        var context = startLeader(NoDelay.class, "3s");
+        Election election = context.getBean(Election.class);
+        LeaderOnlyComponents components = context.getBean(LeaderOnlyComponents.class);
+        await("the start is complete", () -> new DirectFieldAccessor(components).getPropertyValue("startedIn") != null);
+        election.control().request(new ElectionRequest.TermFloor(50));
+        await("the stop times out", () -> components.whyStuck().isPresent());
+        assertThat(components.eligibility().verdict()).isEqualTo(Verdict.NOT_ELIGIBLE);
+        assertThat(election.lead().orElseThrow().token()).isGreaterThan(50);
+
+        election.stop();
+        await("a later leadership is refused", () -> components.eligibility().verdict() == Verdict.MUST_NOT_LEAD);
+    }
+
     /** An election of the application's own gives no reasons. */
     @Test
     void lossDuringStopForNewTokenIsReported() {
-        FakeElection election = startLeader(FakeElection.class, Fake.class).lead(50);
+        FakeElection election =
+                startLeader(Fake.class, "5m").getBean(FakeElection.class).lead(50);
         await("the component stops", stopBegun::isDone);
         assertNoWarning();
         election.loseLeader();
