@@ -261,6 +261,47 @@ class MembersIT {
         assertThat(voters(members)).contains(1).hasSize(2);
     }
 
+    /** A voter that was down during a transfer honours the old leader's lease after its restart. So does the loser of a close election. */
+    @Test
+    void removalWaitsForAVoterThatHonoursAnEarlierLease() throws Exception {
+        lease = Duration.ofSeconds(8);
+        for (int id = 1; id <= 3; id++) {
+            start(id, first);
+        }
+        awaitVotes();
+        int old = running.get(1).members().list().stream()
+                .filter(each -> each.state().equals("leads, answers"))
+                .findFirst()
+                .orElseThrow()
+                .id();
+        int absent = old % 3 + 1;
+        int next = absent % 3 + 1;
+        running.remove(absent).close();
+        await("a transfer", () -> {
+            running.get(old).handOff(next).join();
+            return running.get(next).isLeader();
+        });
+        start(absent, first);
+        Members members = running.get(next).members();
+        members.remove(old, steps::add);
+        assertThat(voters(members)).containsExactlyInAnyOrder(absent, next);
+        assertThat(steps).anyMatch(step -> step.contains("an earlier leader's lease"));
+    }
+
+    @Test
+    void removalThatNeedsAConnectedVoterWithAnErasedDiskIsRefused() throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            start(id, first);
+        }
+        awaitVotes();
+        running.remove(1).close();
+        running.put(1, node(1, first).data(directory.resolve("empty")).build().start());
+        awaitLeader();
+        Members members = running.get(3).members();
+        assertThatThrownBy(() -> members.remove(2, steps::add)).hasMessageContaining("[n1] does not answer");
+        assertThat(voters(members)).containsExactly(1, 2, 3);
+    }
+
     @Test
     void numberWithAnotherDiskGetsAVoteOnlyByForceAndThenVotes() throws Exception {
         for (int id = 1; id <= 3; id++) {
