@@ -281,8 +281,10 @@ class MembersIT {
             running.get(old).handOff(next).join();
             return running.get(next).isLeader();
         });
-        start(absent, first);
         Members members = running.get(next).members();
+        assertThatThrownBy(() -> members.remove(old, steps::add)).hasMessageContaining("Start or remove");
+        Thread.sleep(1000); // the operator reads the advice
+        start(absent, first);
         members.remove(old, steps::add);
         assertThat(voters(members)).containsExactlyInAnyOrder(absent, next);
         assertThat(steps).anyMatch(step -> step.contains("an earlier leader's lease"));
