@@ -76,6 +76,7 @@
       <relocate from="@{from}" version="0.12.0-SNAPSHOT"/>
       <relocate-release from="@{from}" version="0.12.0"/>
       <relocate from="@{from}" version="0.13.0-SNAPSHOT"/>
+      <relocate-release from="@{from}" version="0.13.0"/>
       <!-- release/make adds each release and its SNAPSHOT here -->
     </sequential>
   </macrodef>
