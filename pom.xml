@@ -103,6 +103,7 @@
     <jline.version>3.30.17</jline.version>
     <jqwik.version>1.9.3</jqwik.version>
     <mariadb.version>3.5.11</mariadb.version>
+    <mysql-driver.version>26.10.0</mysql-driver.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -116,6 +117,9 @@
     <slf4j.version>2.0.20</slf4j.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <h2.version>2.6.260</h2.version>
+    <hsqldb.version>2.7.4</hsqldb.version>
+    <!-- the last one for Java 17 -->
+    <derby.version>10.16.1.1</derby.version>
   </properties>
 
   <dependencyManagement>

@@ -32,6 +32,8 @@ public final class TableCache {
     /** The tables that are the same for all tenants, by their configured name. */
     private final Map<String, Table> found = new ConcurrentHashMap<>();
 
+    private volatile boolean acceptsNetworkTimeout;
+
     /** Makes the statement that creates a table. */
     @FunctionalInterface
     public interface Definition {
@@ -94,6 +96,19 @@ public final class TableCache {
      */
     public static TenantTables of(DataSource database, Connection connection, TableLocation place) throws SQLException {
         return of(database).findTenantTables(connection, place);
+    }
+
+    /**
+     * Returns false for a driver that must not be given a network timeout, because HikariCP closes the connection when
+     * it sees the refusal. A positive answer is cached: without auto-commit, HikariCP follows each use of the metadata
+     * with a rollback.
+     */
+    static boolean acceptsNetworkTimeout(DataSource database, Connection connection) throws SQLException {
+        TableCache cache = of(database);
+        if (!cache.acceptsNetworkTimeout && !Dialect.refusesNetworkTimeout(connection)) {
+            cache.acceptsNetworkTimeout = true;
+        }
+        return cache.acceptsNetworkTimeout;
     }
 
     private TenantTables findTenantTables(Connection connection, TableLocation place) throws SQLException {

@@ -4,7 +4,9 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.util.DriverDataSource;
 import dev.regente.election.fencing.JdbcGuard;
+import dev.regente.election.jdbc.Dialect;
 import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
@@ -16,6 +18,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,6 +74,34 @@ abstract class SessionContract {
         } finally {
             end.countDown();
         }
+    }
+
+    /** Watches below the pool, because HikariCP adds a rollback if a connection without auto-commit was used in any way. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void renewalSendsOnlyItsUpdateAndHasNetworkTimeout(boolean autoCommit) throws Exception {
+        Set<String> sent = ConcurrentHashMap.newKeySet();
+        DataSource driver = new DriverDataSource(database.url, null, new Properties(), null, null);
+        DataSource watched = JdbcCall.intercept(driver, call -> {
+            if (call.name().matches("execute.*|commit|rollback")) {
+                sent.add(call.name() + " " + call.sql());
+            }
+            if (call.hasName("executeUpdate") && database.dialect != Dialect.H2) {
+                assertThat(call.connection().getNetworkTimeout()).isPositive();
+            }
+            return call.proceed();
+        });
+        Candidate leader = new Candidate(database.newPool(config -> {
+            config.setDataSource(watched);
+            config.setAutoCommit(autoCommit);
+        }));
+        RegisterRow held = leader.change(leader.read(), leader.row(1, 1));
+        sent.clear();
+        leader.change(leader.change(held, leader.row(1, 2)), leader.row(1, 3));
+        // On a busy machine a renewal is sent again, and the slower attempt then reads the row.
+        assertThat(sent)
+                .isNotEmpty()
+                .allMatch(call -> call.matches("execute\\w+ (UPDATE|SELECT) .*regente_elections.*"));
     }
 
     @Test
