@@ -13,16 +13,20 @@ import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.schedule.JdbcSlots;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.support.JdbcCall;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tables are found once, and stay the same tables. */
 abstract class SchemaContract {
@@ -67,6 +71,28 @@ abstract class SchemaContract {
         assertThat(database.tenantTables()).isZero();
         assertThat(database.number("SELECT token FROM regente_slots")).isEqualTo(1);
         assertThat(database.number("SELECT term FROM regente_elections")).isEqualTo(1);
+    }
+
+    /** Another instance creates the table just before this one's first, second, ... query for it. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void tableThatAppearsDuringTheLookUpIsTiedToItsSchema(int query) throws Exception {
+        AtomicInteger queries = new AtomicInteger();
+        try (Connection only = database.connect()) {
+            DataSource pool = JdbcCall.intercept(Database.sharing(only), call -> {
+                if (call.hasName("prepareStatement")
+                        && call.sql().contains("regente_fencing")
+                        && queries.incrementAndGet() == query) {
+                    database.execute(guard.tableDefinition());
+                }
+                return call.proceed();
+            });
+            guard.prepare(pool);
+            assertThat(queries).hasValueGreaterThanOrEqualTo(query);
+            database.switchToTenant(only);
+            guard.seal(pool, 50);
+        }
+        assertThat(database.number("SELECT token FROM regente_fencing")).isEqualTo(50);
     }
 
     @Test
