@@ -101,6 +101,9 @@
             <testExclude>**/RequeuingWarningsIT.java</testExclude>
             <!-- Spring Boot 3 has @JdbcTest in another package. -->
             <testExclude>**/JdbcSliceIT.java</testExclude>
+            <!-- The manual promises Spring AOT only for the newest version. -->
+            <testExclude>**/SpringAotIT.java</testExclude>
+            <testExclude>**/Shop.java</testExclude>
           </testExcludes>
         </configuration>
       </plugin>

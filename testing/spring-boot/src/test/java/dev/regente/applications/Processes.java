@@ -43,14 +43,20 @@ final class Processes implements AutoCloseable {
 
     /** Starts a main class with the class path of the tests. */
     Process startJava(String mainClass, List<String> arguments) throws IOException {
+        List<String> all = new ArrayList<>(List.of(mainClass));
+        all.addAll(arguments);
+        return startJavaWithClassPath(System.getProperty("java.class.path"), all);
+    }
+
+    /** Starts a JVM. The arguments are its options, the main class, and the arguments of that class. */
+    Process startJavaWithClassPath(String classPath, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx512m",
                 "-cp",
-                System.getProperty("java.class.path"),
-                mainClass));
+                classPath));
         command.addAll(arguments);
         return start(new ProcessBuilder(command));
     }
