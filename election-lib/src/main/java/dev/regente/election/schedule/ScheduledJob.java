@@ -256,7 +256,6 @@ public final class ScheduledJob {
      */
     public ScheduledJob runsWhile(BooleanSupplier mayRun) {
         condition = Objects.requireNonNull(mayRun, "runsWhile");
-        // The Spring starter passes its initialDelay in this way, so that the delay needs no place in the API.
         initialDelay = mayRun instanceof Delayed delayed
                 ? Duration.between(createdAt, clock.now()).plusNanos(delayed.getDelay(TimeUnit.NANOSECONDS))
                 : Duration.ZERO;

@@ -63,6 +63,26 @@ class NewTokenIT {
         }
     }
 
+    @LeaderOnly
+    static class Healthy implements SmartLifecycle {
+        private volatile boolean running;
+
+        @Override
+        public void start() {
+            running = true;
+        }
+
+        @Override
+        public void stop() {
+            running = false;
+        }
+
+        @Override
+        public boolean isRunning() {
+            return running;
+        }
+    }
+
     static class NoDelay {}
 
     /** Holds the event loop between the old token and the new one, until the component begins to stop. */
@@ -145,6 +165,21 @@ class NewTokenIT {
 
         election.stop();
         await("a later leadership is refused", () -> components.eligibility().verdict() == Verdict.MUST_NOT_LEAD);
+    }
+
+    @Test
+    void stopThatHangsKeepsOtherComponentsStoppedAndSaysSo() {
+        var context = startLeader(Healthy.class, "3s");
+        Healthy healthy = context.getBean(Healthy.class);
+        LeaderOnlyComponents components = context.getBean(LeaderOnlyComponents.class);
+        await("the start is complete", () -> new DirectFieldAccessor(components).getPropertyValue("startedIn") != null);
+        context.getBean(Election.class).control().request(new ElectionRequest.TermFloor(50));
+        await(() -> log.text().contains("did not stop within"), log::text);
+        assertThat(log.text()).contains("its other components stay stopped", "no other node starts them");
+        await("the healthy component stops", () -> !healthy.isRunning());
+
+        mayEnd.complete(null);
+        await("both run again", () -> healthy.isRunning() && runningToken > 50);
     }
 
     /** An election of the application's own gives no reasons. */

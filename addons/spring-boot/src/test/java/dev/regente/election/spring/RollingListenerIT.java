@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.LeaderElection;
 import dev.regente.election.NotLeaderException;
+import dev.regente.election.fencing.JdbcGuard;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.broker.BrokerService;
 import org.junit.jupiter.api.Test;
@@ -146,11 +149,7 @@ class RollingListenerIT {
     @ParameterizedTest
     @CsvSource({"1, 0", "3, 15"})
     void messageThatAFenceRefusesWaitsForTheNextLeader(int attempts, int pausedSeconds) throws Exception {
-        BrokerService broker = new BrokerService();
-        broker.setPersistent(false);
-        broker.setUseJmx(false);
-        broker.setUseShutdownHook(false);
-        broker.start();
+        BrokerService broker = startBroker();
         String address = "vm://localhost?create=false&jms.redeliveryPolicy.maximumRedeliveries=" + attempts
                 + "&jms.redeliveryPolicy.initialRedeliveryDelay=0";
         try (Instances instances = new Instances()) {
@@ -173,6 +172,65 @@ class RollingListenerIT {
         } finally {
             broker.stop();
         }
+    }
+
+    /** Its session is not transacted. */
+    @EnableJms
+    static class StaleOrders {
+        private final DataSource database;
+
+        StaleOrders(DataSource database) {
+            this.database = database;
+        }
+
+        @Bean
+        DefaultJmsListenerContainerFactory jmsListenerContainerFactory(@Value("${broker}") String broker) {
+            DefaultJmsListenerContainerFactory factory = new DefaultJmsListenerContainerFactory();
+            factory.setConnectionFactory(new ActiveMQConnectionFactory(broker));
+            return factory;
+        }
+
+        @JmsListener(id = "orders", destination = "orders")
+        void handle(String order) throws SQLException {
+            JdbcGuard guard = JdbcGuard.of("orders");
+            guard.prepare(database);
+            guard.seal(database, 50);
+            guard.seal(database, 1);
+        }
+    }
+
+    /** A fence also refuses a leader, as when the tokens have started again. */
+    @Test
+    void lossOfAcknowledgedMessageIsReportedWithTheReasonOfTheFence() throws Exception {
+        BrokerService broker = startBroker();
+        String address = "vm://localhost?create=false";
+        try (CapturedLog log = new CapturedLog();
+                Instances instances = new Instances()) {
+            instances.start(
+                    "a",
+                    List.of(Instances.Database.class, StaleOrders.class),
+                    "regente.listeners=orders",
+                    "regente.lease=2m",
+                    "broker=" + address);
+            new JmsTemplate(new ActiveMQConnectionFactory(address)).convertAndSend("orders", "1");
+            await(() -> log.text().contains("has lost a message"), log::text);
+            assertThat(log.text().lines().filter(line -> line.contains("has lost a message")))
+                    .singleElement()
+                    .asString()
+                    .contains("the token 1 is stale", "Use a transacted session")
+                    .doesNotContain("no longer the leader");
+        } finally {
+            broker.stop();
+        }
+    }
+
+    private static BrokerService startBroker() throws Exception {
+        BrokerService broker = new BrokerService();
+        broker.setPersistent(false);
+        broker.setUseJmx(false);
+        broker.setUseShutdownHook(false);
+        broker.start();
+        return broker;
     }
 
     private static void awaitMessage() throws Exception {

@@ -22,6 +22,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ErrorHandler;
 import org.springframework.util.backoff.BackOff;
@@ -29,7 +30,7 @@ import org.springframework.util.backoff.FixedBackOff;
 
 /**
  * Configures listener containers to return a message to its broker when the message's handler was refused by a fencing
- * check, because this instance is no longer the leader. Nothing is wrong with such a message, so it must not use up the
+ * check, as after a loss of the leadership. Nothing is wrong with such a message, so it must not use up the
  * application's retries, after which it would be dropped or become a dead letter.
  */
 final class MessageRequeuing {
@@ -254,10 +255,11 @@ final class MessageRequeuing {
                 pauses.pauseBeforeRedelivery();
             } else if (isFencingRefusal(failure)) {
                 LOG.error(
-                        "the listener '{}' has lost a message: this instance is no longer the leader, so the"
-                                + " fence refused the handler, but the message was already acknowledged. {}",
+                        "the listener '{}' has lost a message: a fence refused the handler, but the message was already"
+                                + " acknowledged. {}. The refusal: {}",
                         id,
-                        USE_TRANSACTED_SESSION);
+                        USE_TRANSACTED_SESSION,
+                        NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
             }
             if (applicationHandler != null) {
                 applicationHandler.handleError(failure);
