@@ -23,12 +23,14 @@ import org.springframework.transaction.annotation.Transactional;
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @EnableScheduling
-@Import({Shop.Reports.class, Shop.StatusPage.class, PriceFeed.class})
+@Import({Shop.Reports.class, Shop.Reminders.class, Shop.StatusPage.class, PriceFeed.class})
 class Shop {
     public static void main(String[] arguments) {
         try (var shop = SpringApplication.run(Shop.class, arguments)) {
             assertThat(shop).as("the context of generated code").isExactlyInstanceOf(GenericApplicationContext.class);
-            Reports reports = shop.getBean(StatusPage.class).reports().getObject();
+            Reminders reminders = shop.getBean(StatusPage.class).reminders().getObject();
+            await("the injected job runs", reminders::hasRun);
+            Reports reports = shop.getBean(Reports.class);
             await("the job commits", () -> reports.count() > 0);
             await("the component runs", shop.getBean(PriceFeed.class)::isRunning);
             long token = shop.getBean(LeaderElection.class).lead().orElseThrow().token();
@@ -66,6 +68,21 @@ class Shop {
         }
     }
 
-    /** Injects the job's bean as the manual says. With {@code @Lazy}, the application would not start. */
-    record StatusPage(ObjectProvider<Reports> reports) {}
+    /** A job without other advice, such as a transaction. */
+    static class Reminders {
+        private volatile boolean hasRun;
+
+        @Scheduled(fixedRate = 1000)
+        @LeaderOnly
+        public void send() {
+            hasRun = true;
+        }
+
+        public boolean hasRun() {
+            return hasRun;
+        }
+    }
+
+    /** Injects the job's bean as the manual says. With {@code @Lazy}, the start may fail. */
+    record StatusPage(ObjectProvider<Reminders> reminders) {}
 }
