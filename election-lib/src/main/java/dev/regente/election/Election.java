@@ -29,9 +29,9 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>Thread-safe. Callbacks run one at a time on a thread of their own, in the order of the events, also across
- * {@link #stop} and {@link #start}; a slow one delays the next ones, but never the election. Exceptions of callbacks
- * are logged. {@code docs/library/lifecycle.md} describes the whole contract.
+ * <p>Thread-safe. Callbacks run one at a time on a thread of their own, in the order of the events. That order also holds
+ * across {@link #stop} and {@link #start}. A slow callback delays the next ones, but never the election. An exception that a
+ * callback throws is logged. {@code docs/library/lifecycle.md} describes the whole contract.
  */
 public final class Election implements LeaderElection, AutoCloseable {
     private final Node node;
@@ -73,9 +73,9 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Returns whether this node leads, computed at this moment. At {@link Safety#LEASED} no two nodes return true at
-     * one instant. But the leadership may end before the next line of the program runs: only a fencing token protects a
-     * write.
+     * Returns whether this node is the leader at this moment. At {@link Safety#LEASED}, no two nodes return true at the
+     * same instant. But the leadership may end before the next line of the program runs, so only a fencing token
+     * protects a write.
      */
     @Override
     public boolean isLeader() {
@@ -140,15 +140,15 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Transfers the leadership to another node, which must then still win the election.
+     * Transfers the leadership to another node, for example before maintenance. That node must still win the election.
      *
-     * <p>After a successful transfer, the returned future completes on the callback thread, after {@code onRevoked} has
-     * returned. If {@code onRevoked} has not returned within 3 seconds, the future completes on another thread. The
-     * future does not wait for any callback if the transfer is refused, or if this method was called from a callback.
+     * <p>After a successful transfer, the returned future completes on the callback thread, once {@code onRevoked} has
+     * returned. If that takes more than 3 seconds, the future completes on another thread. The future waits for no
+     * callback if the transfer is refused, or if a callback has called this method.
      *
-     * <p>If the {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task} or one of its stop hooks calls this
-     * method, the successor waits for neither of them, because the caller may wait for the result. Use {@link #stepDown}
-     * there.
+     * <p>From the {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task} or one of its stop hooks, call
+     * {@link #stepDown} instead. If they call this method, the successor waits for neither the task nor the hooks,
+     * because the caller may be waiting for the result.
      *
      * <p>Throws {@code IllegalStateException} before {@link #start}. After {@link #close}, the transfer is refused.
      *
@@ -178,8 +178,8 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Leaves the election as {@link #close} does, except that all queued callbacks still run, and that {@link #start}
-     * may be called again. Does nothing before the start.
+     * Leaves the election, so that {@link #start} may be called again later. Otherwise it works like {@link #close},
+     * except that all queued callbacks still run. Does nothing before the start.
      *
      * @throws IllegalStateException if this election belongs to an {@link ElectionNode}; close such an election
      *     instead, and open it again to rejoin
@@ -199,29 +199,30 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Stops this election, and releases the leadership so that another node can take over without waiting for the lease
-     * to expire. If this election belongs to an {@link ElectionNode}, that node continues with its other elections.
+     * Leaves the election for good, and releases the leadership, so that another node can take over without waiting for
+     * the lease to expire. Call it when the application shuts down. Afterwards this node does not lead, threads in
+     * {@code awaitLeader} return, and no callback starts except a pending {@code onRevoked}. If this election belongs
+     * to an {@link ElectionNode}, that node continues with its other elections.
      *
-     * <p>This method first waits for a {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task} and for running
-     * scheduled jobs, even if the lease is lost; see {@link ElectionBuilder#jobStopTimeout} for the limit.
-     * It then waits up to 5 seconds for the election to stop. Unless it is called from a callback, it waits
-     * up to 5 more seconds for the callbacks. It waits even if the calling thread is interrupted. Afterwards this node
-     * does not lead, and no callback starts except a pending {@code onRevoked}. May be called more than once; a call
-     * before {@link #start} prevents the start.
+     * <p>This method blocks, even if the calling thread is interrupted. It first waits for the {@linkplain
+     * ElectionBuilder#whileLeader(LeaderTask) leader's task} and for running scheduled jobs, even if the lease is lost;
+     * see {@link ElectionBuilder#jobStopTimeout} for the limit. It then waits up to 5 seconds for the election to stop,
+     * up to 5 more for the callbacks, and up to one more for queued log lines. A call from a callback skips the last
+     * two waits.
      *
-     * <p>While it waits for a job, this node keeps the leadership, so <b>no node runs the task or begins another job</b>. Let
-     * a long job watch {@link Lead#isLeaving}, or call {@code handOff().join()} first, so that a successor takes over the
-     * other work at once. The price of that transfer: once the successor has sealed a guard, the running job's fenced
-     * writes are refused, even if the job ends within the limit.
+     * <p>While it waits for a job, this node is no candidate, but keeps a leadership that it has. So <b>no node runs
+     * the task or begins another job</b> meanwhile. To shorten that time, let a long job watch {@link Lead#isLeaving}.
+     * Or call {@code handOff().join()} first, so that a successor takes over the other work at once. After such a
+     * transfer, the guard refuses the running job's writes as soon as the successor has sealed it, even if the job ends
+     * within the limit.
      *
      * <p>If a job, the task or one of its stop hooks calls this method, neither the call nor the successor waits for
-     * that caller, because the call would wait for itself.
+     * that caller, because the call would wait for itself. The same holds if such code calls {@code System.exit}. If a
+     * callback calls {@code System.exit}, this method waits up to 5 seconds for the task and the jobs, and then logs
+     * which of them are still running.
      *
-     * <p>Threads in {@code awaitLeader} return. A node that waits for a job is no candidate. Queued log lines get one
-     * more second, except in a call from a callback. A blocked database call keeps its thread until it returns.
-     *
-     * <p>{@code System.exit} from a job, the task or a hook counts as a call by that code. After {@code System.exit}
-     * from a callback, this method waits up to 5 seconds for the work, and then logs what it cuts off.
+     * <p>This method may be called more than once. A call before {@link #start} prevents the start. A database call
+     * that is blocked keeps its thread until it returns.
      */
     @Override
     public void close() {
@@ -248,8 +249,9 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Returns whether this node may vote, and why not. Never waits for the event loop or a disk: if the loop has stood
-     * still for seconds, the node counts as {@link VotingState.Kind#NOT_RESPONDING}.
+     * Returns whether this node may vote and, if it may not, the reason. Never waits for the event loop or a disk, so a
+     * health check may call it. If the loop has been blocked for seconds, the result is
+     * {@link VotingState.Kind#NOT_RESPONDING}.
      */
     public VotingState votingState() {
         ElectionDriver driver = local.last;
@@ -257,7 +259,7 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Returns why this node is currently a non-voting ("mute") voter, and what to do about it: the description of an
+     * Returns why this voter cannot vote at present, and what to do about it. The text is the description of an
      * impaired {@link #votingState}. The result is empty if the node may vote, is an observer, or does not run.
      */
     public Optional<String> whyMute() {
