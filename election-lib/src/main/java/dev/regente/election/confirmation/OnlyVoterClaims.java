@@ -1,5 +1,7 @@
 package dev.regente.election.confirmation;
 
+import static dev.regente.election.protocol.SavedFlags.optionalFlag;
+
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.Configuration;
@@ -27,7 +29,10 @@ final class OnlyVoterClaims {
         this.node = node;
     }
 
-    /** A disk that has no other voter to ask loses nothing by the list, which makes it skip the earlier terms. */
+    /**
+     * Returns whether {@code newer} names this node as the only voter, although its own list has others. Without others, the
+     * node can safely adopt that list, and then skips the earlier terms.
+     */
     boolean isClaim(Configuration newer) {
         return newer.voters().size() == 1
                 && newer.voters().contains(node.self())
@@ -69,6 +74,6 @@ final class OnlyVoterClaims {
         } else {
             changeCounts.clear();
         }
-        isForced = state.optional("believesClaims", isForced) && state.flag("believesClaims", true);
+        isForced = optionalFlag(state, "believesClaims", isForced);
     }
 }

@@ -1,5 +1,7 @@
 package dev.regente.election.confirmation;
 
+import static dev.regente.election.protocol.SavedFlags.optionalFlag;
+
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
@@ -54,7 +56,7 @@ final class RenewalCheck {
 
     /** Saves or restores the state of this object; see {@link StateFields}. */
     void saveOrRestoreFields(StateFields state) {
-        hasJustRenewed = state.optional("justRenewed", hasJustRenewed) && state.flag("justRenewed", true);
+        hasJustRenewed = optionalFlag(state, "justRenewed", hasJustRenewed);
         hasSeenHigherTerm = state.optional("higherTermSeenNanos", hasSeenHigherTerm);
         if (hasSeenHigherTerm) {
             higherTermSeenNanos = state.number("higherTermSeenNanos", higherTermSeenNanos);

@@ -1,5 +1,7 @@
 package dev.regente.election.confirmation;
 
+import static dev.regente.election.protocol.SavedFlags.optionalFlag;
+
 import dev.regente.election.confirmation.Outbox.FollowUp;
 import dev.regente.election.confirmation.Outbox.Kind;
 import dev.regente.election.kernel.Explanation;
@@ -428,7 +430,7 @@ final class Voter {
         barrierUntilNanos = state.number("barrierUntilNanos", barrierUntilNanos);
         quarantineUntilNanos = state.number("quarantineUntilNanos", quarantineUntilNanos);
         writeFailed = state.flag("mute", writeFailed);
-        hasClone = state.optional("hasClone", hasClone) && state.flag("hasClone", hasClone);
+        hasClone = optionalFlag(state, "hasClone", hasClone);
         outbox.saveOrRestoreFields(state);
     }
 }

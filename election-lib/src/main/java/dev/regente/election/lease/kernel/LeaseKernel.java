@@ -1,5 +1,7 @@
 package dev.regente.election.lease.kernel;
 
+import static dev.regente.election.protocol.SavedFlags.optionalFlag;
+
 import dev.regente.election.confirmation.Follower;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
@@ -368,7 +370,6 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         if (state.optional(LATE_ANSWERS, true)) {
             state.part(LATE_ANSWERS, access::saveOrRestoreLateAnswers);
         }
-        roles.awaitsSuccessor =
-                state.optional(AWAITS_SUCCESSOR, roles.awaitsSuccessor) && state.flag(AWAITS_SUCCESSOR, true);
+        roles.awaitsSuccessor = optionalFlag(state, AWAITS_SUCCESSOR, roles.awaitsSuccessor);
     }
 }

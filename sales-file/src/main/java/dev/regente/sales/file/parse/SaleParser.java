@@ -306,7 +306,10 @@ public final class SaleParser {
         return buildGroupKey(findDay(format), dateAbove);
     }
 
-    /** Like {@link #buildGroupKey}, but with the day that releases up to 0.9 gave the line, so that no new question arises. */
+    /**
+     * Like {@link #buildGroupKey}, but uses the date as it is written, so that a file that 0.9 imported without a question
+     * still needs none.
+     */
     public String buildGroupKeyForQuestions(FileFormat format, LocalDate dateAbove) {
         return buildGroupKey(findUnconvertedDay(format).or(() -> findDay(format)), dateAbove);
     }
