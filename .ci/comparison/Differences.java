@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /** Compares the {@link RunResults} of two builds. Arguments: the directory with before.tsv and after.tsv, and the setting. */
 final class Differences {
     private static final int SHOWN = 3;
-    private static final String ROW = "%-56s %5s %11s %7s %6s %7s  %s%n";
+    private static final String ROW = "%-65s %5s %11s %7s %6s %7s  %s%n";
 
     /** The result of one run. Its fingerprint is empty if the scenario was refused, or the simulator failed. */
     record Result(long seed, String fingerprint, boolean held, long leaderlessMillis, String verdict) {
