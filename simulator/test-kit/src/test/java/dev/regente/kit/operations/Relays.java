@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
@@ -198,7 +199,17 @@ final class Relays {
         }
         synchronized (this) {
             isClosed = true;
-            proxies.forEach(FaultProxy::close);
+            proxies.forEach(proxy -> judge.awaitDespiteStalls("each proxy closes", () -> tryToClose(proxy)));
+        }
+    }
+
+    /** A proxy waits only briefly for its thread, which a starved process may not run in time. */
+    private static Optional<String> tryToClose(FaultProxy proxy) {
+        try {
+            proxy.close();
+            return Optional.empty();
+        } catch (IllegalStateException e) {
+            return Optional.of(e.getMessage());
         }
     }
 }
