@@ -30,8 +30,11 @@ import net.jqwik.api.statistics.Statistics;
 /** Any {@link TillTable} gives its true sum, or a question that offers it, unless no reader could know that sum. */
 @Tag("slow")
 class FinalFigureProperties {
-    /** From a new seed the share varies with a standard error of one point, so a sweep allows three points less. */
-    private static final int MIN_PERCENT_WITHOUT_QUESTION = Boolean.getBoolean("regente.long") ? 12 : 15;
+    // From a new seed these shares have a standard error of up to one point, so only the fixed seed has narrow limits.
+    private static final boolean IS_SWEEP = Boolean.getBoolean("regente.long");
+    private static final int MIN_PERCENT_WITHOUT_QUESTION = IS_SWEEP ? 11 : 15;
+    private static final int MAX_PERCENT_OFFERED_LATER = IS_SWEEP ? 14 : 12;
+    private static final int MIN_PERCENT_OF_EACH_HEADING = IS_SWEEP ? 4 : 5;
 
     /** What a table says about its true sum. Each shape but the first also fits a table with another true sum. */
     enum Shape {
@@ -79,13 +82,14 @@ class FinalFigureProperties {
             // A reader that always asks, or that offers the columns in any order, must fail too.
             Statistics.label("outcome").collect(outcome).coverage(outcomes -> {
                 outcomes.check(Outcome.TRUE_SUM).percentage(share -> share >= MIN_PERCENT_WITHOUT_QUESTION);
-                outcomes.check(Outcome.OFFERED).percentage(share -> share <= 12);
+                outcomes.check(Outcome.OFFERED).percentage(share -> share <= MAX_PERCENT_OFFERED_LATER);
             });
             Stream.of(TillTable.Column.values()).forEach(column -> Statistics.label(column.name())
                     .collect(
                             table.showsUnderKnownHeading(column) ? "known" : table.shows(column) ? "unknown" : "absent")
-                    .coverage(headings -> List.of("known", "unknown", "absent")
-                            .forEach(heading -> headings.check(heading).percentage(share -> share >= 5))));
+                    .coverage(
+                            headings -> List.of("known", "unknown", "absent").forEach(heading -> headings.check(heading)
+                                    .percentage(share -> share >= MIN_PERCENT_OF_EACH_HEADING))));
         } else if (outcome == Outcome.WRONG
                 && (shape == Shape.LARGE_DISCOUNT_AND_HIDDEN_SURCHARGE || shape == Shape.NET_AMOUNT_BESIDE_A_FEE)) {
             assertThat(Upload.check(table.text().getBytes(UTF_8), List.of())

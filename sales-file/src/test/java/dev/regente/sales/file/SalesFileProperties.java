@@ -34,6 +34,9 @@ import net.jqwik.api.statistics.Statistics;
  */
 class SalesFileProperties {
     private static final String SEED = "7";
+    /** From a new seed the share has a standard error of four points, so only the fixed seed has a narrow limit. */
+    private static final int MIN_PERCENT_WITH_FIVE_SALES = Boolean.getBoolean("regente.long") ? 20 : 35;
+
     private static final LocalDate FIRST = LocalDate.of(2024, 1, 1);
 
     record Sale(LocalDate day, BigDecimal amount, String product, String payment) {}
@@ -108,7 +111,7 @@ class SalesFileProperties {
             throws Exception {
 
         Statistics.label("five sales or more").collect(sales.size() >= 5).coverage(tries -> tries.check(true)
-                .percentage(share -> share >= 35));
+                .percentage(share -> share >= MIN_PERCENT_WITH_FIVE_SALES));
         List<String> ids = null;
         for (String separator : List.of(",", ";", "\t")) {
             Upload upload = Upload.check(file(separator, lines(sales)), List.of());
