@@ -110,7 +110,7 @@ class RestoredNodesTest {
         RestoredNodes nodes = new RestoredNodes(row);
         assertThat(nodes.runWithoutFaults()).isEmpty();
         assertThat(nodes.listRefusedNodes()).hasToString(refused);
-        int[] seeds = Seeds.of(2, 100);
+        int[] seeds = Seeds.of(2, 200);
         int waiting = 0;
         for (long seed : seeds) {
             List<Violation> violations = nodes.runWithFaults(seed);
