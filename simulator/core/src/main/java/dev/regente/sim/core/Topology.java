@@ -97,7 +97,7 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
                 order[i] = order[other];
                 order[other] = i;
             }
-            int links = (int) Math.max(size - 1L, (long) size * degree / 2);
+            int links = size == 1 ? 0 : (int) Math.max(size - 1L, (long) size * degree / 2);
             int[] ends = new int[2 * links];
             Set<Long> linked = new HashSet<>(); // never iterated: its order is undefined
             for (int i = 0; i < links; ) {
