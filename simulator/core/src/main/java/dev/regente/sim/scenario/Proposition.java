@@ -75,22 +75,24 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
     public static Proposition parse(String text) {
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a valid property; write it like agreed-leader, leads(5) or not leads(5)");
+            throw new IllegalArgumentException("\"" + text
+                    + "\" is not a valid property; write it like agreed-leader, follows(2 5) or not leads(5)"
+                    + KeyAdvice.adviseOnName("property", text, List.of(), ""));
         }
         String name = matcher.group(2);
         Signature signature = findSignature(name);
         if (signature == null) {
-            throw new IllegalArgumentException(
-                    "unknown property \"" + name + "\"" + SpellingSuggestions.formatSuggestion(name, names())
-                            + " (known: " + String.join(", ", names()) + ")");
+            throw new IllegalArgumentException("unknown property \"" + name + "\""
+                    + KeyAdvice.adviseOnName(
+                            "property", name, names(), " (known: " + String.join(", ", names()) + ")"));
         }
         List<String> arguments = matcher.group(3) == null
                 ? List.of()
                 : List.of(matcher.group(3).strip().split("[\\s,]+"));
         if (arguments.size() < signature.needed()
                 || arguments.size() > signature.kinds().size()) {
-            throw new IllegalArgumentException(name + " takes " + describeSignature(signature) + ", not " + arguments);
+            throw new IllegalArgumentException(name + " takes " + describeSignature(signature) + ", not " + arguments
+                    + (name.equals("messages") ? KeyAdvice.adviseOnName("property", name, List.of(), "") : ""));
         }
         for (int i = 0; i < arguments.size(); i++) {
             validateArgument(name, arguments.get(i), signature.kinds().get(i));

@@ -2,7 +2,7 @@ package dev.regente.sim.scenario;
 
 import java.util.List;
 
-/** Thrown for an invalid scenario. The message says in one line where the error is and how to correct it. */
+/** Thrown for an invalid scenario. The message has a line for each error, which says where it is and how to correct it. */
 public class ScenarioException extends RuntimeException {
     private final List<String> path;
 

@@ -1,6 +1,7 @@
 package dev.regente.sim.playground;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.regente.sim.cli.SimCommand;
@@ -9,6 +10,7 @@ import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.view.LiveServer;
+import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -129,9 +131,22 @@ class PlaygroundIT extends PlaygroundFixture {
         open(page());
         browser.click("[data-do='scenarios']");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
-        browser.replaceFieldText("#scenarios textarea", "name: x\ncluster: { nodez: 5 }");
+        browser.resizeWindow(1024, 768);
+        String mistyped = "duration: 9s\ncluster: { nodez: 5 }\nnetwork: { latency: 5-20ms }\n"
+                + "faults: [{ at: 1s, drop: 3 }]\nexpect: { always: [one-leader] }";
+        browser.replaceFieldText("#scenarios textarea", mistyped);
         browser.click("#open");
         browser.awaitText("#scenarios .bad", "nodez", "nodes");
+        browser.saveScreenshot("scenario-errors");
+        assertThat(browser.readText("#scenarios .bad"))
+                .hasLineCount(5)
+                .isEqualTo(catchThrowable(() -> ScenarioYaml.read("the scenario", mistyped))
+                        .getMessage());
+        assertThat(browser.evaluate("document.querySelector('#scenarios .bad').getBoundingClientRect().bottom"
+                        + " <= document.getElementById('scenarios').getBoundingClientRect().bottom"))
+                .as("the last error is in view")
+                .isEqualTo(true);
+        browser.resizeWindow(1440, 900);
         browser.click("[data-name='a-partition-makes-two-leaders']");
         browser.await("!document.querySelector('dialog[open]') && playground.page.run.course.over");
         assertThat(browser.readText("h1")).isEqualTo("a partition makes two leaders");

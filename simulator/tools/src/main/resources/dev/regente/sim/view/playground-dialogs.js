@@ -40,7 +40,10 @@ class PlaygroundDialogs {
     const words = Words.get("playground"), dialog = this.begin("scenarios", words.scenariosTitle);
     const open = async request => {
       told.textContent = words.busy;
-      try { await this.page.open(request); dialog.close(); } catch (error) { told.textContent = error.message; }
+      try { await this.page.open(request); dialog.close(); } catch (error) {
+        told.replaceChildren(...error.message.split("\n").map(line => Inspector.el("span", "", line)));
+        told.scrollIntoView({block: "nearest"});
+      }
     };
     dialog.append(Inspector.el("h3", "", words.begin));
     const cards = Inspector.el("div", "cards");

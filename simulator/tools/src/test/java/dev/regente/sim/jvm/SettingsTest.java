@@ -196,6 +196,19 @@ class SettingsTest {
         return source.findIgnoredSettings(source.scenario(given), given);
     }
 
+    @Test
+    void secondDistributionIsNamed() {
+        ScenarioSource two =
+                new ScenarioSource("two", "network:\n  latency: { exponential: 9ms, uniform: [1ms, 5ms] }");
+        assertThat(two.scenario()).isEqualTo(ScenarioYaml.read("one", "network: { latency: { uniform: [1ms, 5ms] } }"));
+        assertThat(two.findIgnoredSettings(two.scenario(), List.of()))
+                .singleElement()
+                .asString()
+                .startsWith("two, line 2, column 14: \"exponential\" is ignored");
+        assertThat(ignored("", "network.latency.uniform=[1ms, 2ms]", "network.latency.exponential=5ms"))
+                .containsExactly("network.latency.uniform is ignored, because a later setting replaces it");
+    }
+
     /** A researcher who sets a lease must not believe that an algorithm without leases has one. */
     @Test
     void settingsThatAnAlgorithmDoesNotKnowAreNamed() {
