@@ -14,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The feedback on a usual mistake names that mistake, and the rules by which solutions are graded stay. */
 @Tag("slow")
@@ -38,6 +40,24 @@ class FeedbackTest {
         String reason =
                 runTest(Course.lab("list-ring"), 1, compileListRing("decide(winner.number());", "follow(winner);"));
         assertThat(ENGLISH.translate(reason)).contains("follows itself, but has not called lead()");
+        ReasonTranslatorTest.assertPortuguese(PORTUGUESE.translate(reason));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            host.send(next, new Election(own)) | after sending 50000 messages
+            follow(own, host)                  | does not return
+            host.persist("s", Value.rec("r"))  | does not return
+            """)
+    void endlessLoopFailsItsTestWithItsLine(String call, String words) throws Exception {
+        String source = Course.solution("ring")
+                .replaceFirst("host.send\\(next, new Election\\(own\\)\\);", "while (sent) { " + call + "; }");
+        KernelFactory looping = Course.compile(List.of(source), "Ring", ENGLISH).createLocalFactory();
+
+        String reason = runTest(Course.lab("ring"), 1, looping);
+
+        assertThat(ENGLISH.translate(reason)).contains("an endless loop", words, "Ring.java");
+        assertThat(PORTUGUESE.translate(reason)).contains("um laço infinito", "Ring.java");
         ReasonTranslatorTest.assertPortuguese(PORTUGUESE.translate(reason));
     }
 

@@ -264,7 +264,8 @@ class GradeCommandIT {
         assertThat(run("test", project.toString(), "--test", "2", "--lang", "pt"))
                 .isZero();
         assertThat(out.toString())
-                .contains("Aviso: ao salvar e restaurar o estado, perde-se sent. Declare em fields()");
+                .contains(
+                        "Aviso: ao salvar e restaurar o estado, perde-se sent. Inclua todo campo que muda em save() e restore()");
         assertThat(run("new", lab, project.toString())).isEqualTo(2);
         assertThat(run("test", directory.toString())).isEqualTo(2);
         assertThat(err.toString()).contains("is not a project created by regente lab new");

@@ -277,6 +277,25 @@ class PythonLabsIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"en", "pt"})
+    void experimentOfTheHandoutLosesAMessageAndChangesNoFile(String language) throws IOException {
+        String handout = Course.files("ring").read(language + "/README.md").orElseThrow();
+        String command = handout.replaceFirst("(?s).*`(run --set [^`]*)`.*", "$1");
+        String project = project("ring", "self.sent = True", "self.sent = True");
+        List<String> words = new ArrayList<>(List.of(command.split(" ")));
+        words.addAll(
+                List.of(project + "/lab/search.yaml", "--kernel", project + "/ring.py", "--failures=" + directory));
+        PrintWriter writer = new PrintWriter(out, true);
+
+        int result =
+                SimCommand.createCommandLine().setOut(writer).setErr(writer).execute(words.toArray(String[]::new));
+
+        assertThat(result).as("%s", out).isEqualTo(1);
+        assertThat(out.toString()).contains("agreed-leader(4)").containsPattern("[1-9] dropped");
+        assertThat(handout).doesNotContain("scenario.yaml");
+    }
+
+    @ParameterizedTest
     @CsvSource({"one-leader-per-term, 0", "one-leader-at-a-time, 1"})
     void searchOfTheMajorityReportsOnlyWhatItsScenarioAsksFor(String property, int status) throws IOException {
         String project = project("majority", "class Majority(", "class Majority(");

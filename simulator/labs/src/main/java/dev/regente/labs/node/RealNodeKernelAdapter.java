@@ -1,7 +1,6 @@
 package dev.regente.labs.node;
 
 import dev.regente.election.kernel.Event;
-import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
@@ -10,6 +9,7 @@ import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Value;
 import dev.regente.labs.judge.StudentException;
 import dev.regente.labs.process.CpuTimeWatchdog;
+import dev.regente.labs.program.ForwardingHost;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +34,6 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
 
     private static final String WAIT = "$wait";
     private static final int MAX_BUFFERED_EVENTS = 10_000;
-    /** An endless loop that sends would fill the heap before the watchdog reports it. */
-    private static final int MAX_SENT_PER_EVENT = 50_000;
 
     /** Published when the student's kernel starts. */
     record KernelStarted() implements Notice {}
@@ -158,17 +156,9 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
      * it rejects a message to a node that does not exist. It writes the records of all the student's stores to the one
      * journal.
      */
-    private final class StudentHost implements Host<Object> {
-        private final Host<Object> host;
-        private int sent;
-
+    private final class StudentHost extends ForwardingHost<Object> {
         StudentHost(Host<Object> host) {
-            this.host = host;
-        }
-
-        @Override
-        public long now() {
-            return host.now();
+            super(host);
         }
 
         @Override
@@ -177,42 +167,13 @@ public final class RealNodeKernelAdapter implements Kernel<Object> {
                 throw new IllegalArgumentException(
                         setting.self() + " sends " + message + " to " + to + ", which does not exist");
             }
-            if (++sent > MAX_SENT_PER_EVENT) {
-                throw new IllegalStateException(
-                        "the handler did not return after sending " + MAX_SENT_PER_EVENT + " messages");
-            }
-            host.send(to, message);
+            super.send(to, message);
             traffic.accept(new MessageSeen(setting.self(), to, message));
         }
 
         @Override
-        public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
-            host.startTimer(timer, atLeastNanos, atMostNanos);
-        }
-
-        @Override
-        public void stopTimer(String timer) {
-            host.stopTimer(timer);
-        }
-
-        @Override
         public long persist(String store, Value record) {
-            return host.persist(STORE, Value.rec(store).with("record", record));
-        }
-
-        @Override
-        public int choose(String label, int n) {
-            return host.choose(label, n);
-        }
-
-        @Override
-        public void publish(Notice notice) {
-            host.publish(notice);
-        }
-
-        @Override
-        public void explain(Explanation explanation) {
-            host.explain(explanation);
+            return super.persist(STORE, Value.rec(store).with("record", record));
         }
     }
 }

@@ -1,11 +1,9 @@
 package dev.regente.labs.program;
 
 import dev.regente.election.kernel.Event;
-import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 import dev.regente.labs.definition.Lab;
 import dev.regente.labs.judge.KernelFactory;
@@ -93,16 +91,14 @@ public final class ShortTimerDetector implements KernelFactory {
         };
     }
 
-    private final class WatchingHost<M> implements Host<M> {
-        private final Host<M> host;
-
+    private final class WatchingHost<M> extends ForwardingHost<M> {
         WatchingHost(Host<M> host) {
-            this.host = host;
+            super(host);
         }
 
         @Override
         public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
-            host.startTimer(timer, atLeastNanos, atMostNanos);
+            super.startTimer(timer, atLeastNanos, atMostNanos);
             if (first == null && atMostNanos > 0 && atMostNanos < SHORTEST_LIKELY_NANOS) {
                 first = new Timer(timer, atMostNanos);
                 onFirst.accept(first);
@@ -110,39 +106,9 @@ public final class ShortTimerDetector implements KernelFactory {
         }
 
         @Override
-        public long now() {
-            return host.now();
-        }
-
-        @Override
         public void send(NodeId to, M message) {
-            host.send(to, message);
+            super.send(to, message);
             onSent.accept(message);
-        }
-
-        @Override
-        public void stopTimer(String timer) {
-            host.stopTimer(timer);
-        }
-
-        @Override
-        public long persist(String store, Value record) {
-            return host.persist(store, record);
-        }
-
-        @Override
-        public int choose(String label, int n) {
-            return host.choose(label, n);
-        }
-
-        @Override
-        public void publish(Notice notice) {
-            host.publish(notice);
-        }
-
-        @Override
-        public void explain(Explanation explanation) {
-            host.explain(explanation);
         }
     }
 }
