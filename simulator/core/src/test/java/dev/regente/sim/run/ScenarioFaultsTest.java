@@ -145,6 +145,18 @@ class ScenarioFaultsTest {
     }
 
     @Test
+    void restartOfTheLeaderSaysHowToRestartACrashedOne() {
+        ScenarioRun.Outcome missed = run("faults: [{ at: 2s, crash: leader }, { at: 4s, restart: leader }]");
+        assertThat(missed.missedFaults())
+                .singleElement()
+                .extracting(MissedFault::why)
+                .asString()
+                .contains("leads at that moment", "\"for: 2s\"");
+        assertThat(run("faults: [{ at: 2s, crash: leader, for: 2s }]").missedFaults())
+                .isEmpty();
+    }
+
+    @Test
     void singleMessagesAreDroppedDelayedDuplicatedAndHeld() {
         run("""
                 faults:
