@@ -244,6 +244,11 @@ public final class ElectionFigure {
             RoundPanel.drawNode(
                     drawing, legend.add(captions.localize("passive", "passivo"), size), size * 0.5, Status.PASSIVE, "");
         }
+        if (rounds.all().stream()
+                .anyMatch(round -> nodes.stream().anyMatch(node -> round.findShownLeader(node) != null))) {
+            Point at = legend.add(captions.localize("follows node n", "segue o nó n"), 1.7 * size);
+            drawing.drawCentredText(at, "→n", size, RoundPanel.LEADER_COLOUR);
+        }
         return legend.y + size;
     }
 

@@ -20,6 +20,8 @@ import java.util.Map;
  * @param unfinished whether messages were still in transit when the run ended
  * @param endless a step for each message that goes round a ring for ever
  * @param overlaps each group of {@code rivals} that led at one moment, unless it is part of a larger such group
+ * @param follows each running node with the node that it follows at the end: itself if it leads, null if it follows none.
+ *     Empty unless they follow different nodes, or one that is down
  */
 public record ExerciseResult(
         List<Integer> leaders,
@@ -32,7 +34,36 @@ public record ExerciseResult(
         long latencyNanos,
         boolean unfinished,
         List<Round.Step> endless,
-        List<List<Integer>> overlaps) {
+        List<List<Integer>> overlaps,
+        Map<Integer, Integer> follows) {
+
+    /** Creates a result that does not say whom the nodes follow. */
+    public ExerciseResult(
+            List<Integer> leaders,
+            List<Integer> dissenters,
+            List<Integer> rivals,
+            Map<String, Long> sent,
+            long delivered,
+            long routine,
+            List<Long> turnaroundNanos,
+            long latencyNanos,
+            boolean unfinished,
+            List<Round.Step> endless,
+            List<List<Integer>> overlaps) {
+        this(
+                leaders,
+                dissenters,
+                rivals,
+                sent,
+                delivered,
+                routine,
+                turnaroundNanos,
+                latencyNanos,
+                unfinished,
+                endless,
+                overlaps,
+                Map.of());
+    }
 
     /** Creates the result of a run in which all rivals led at one moment. */
     public ExerciseResult(

@@ -57,7 +57,7 @@ final class LapRecorder {
         }
         panels.put(lap, panel);
         panel.steps.addAll(others.subList(panel.toldOthers, others.size()));
-        panel.content.update(round.nodes(), round.sides());
+        panel.content.update(round.nodes(), round.follows(), round.sides());
         panel.lastRound = round.number();
         panel.endNanos = atNanos;
         panel.toldOthers = others.size();
@@ -131,7 +131,7 @@ final class LapRecorder {
         }
         shared.steps.addAll(lap.steps);
         shared.content.arrows().addAll(lap.content.arrows());
-        shared.content.update(lap.content.nodes(), lap.content.sides());
+        shared.content.update(lap.content.nodes(), lap.content.follows(), lap.content.sides());
         shared.endNanos = lap.endNanos;
         return shared;
     }

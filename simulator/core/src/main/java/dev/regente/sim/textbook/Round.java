@@ -17,6 +17,7 @@ import java.util.Map;
  * @param nodes the state of each node at the end of the round, in the order of the ring
  * @param sides the groups of nodes that can reach each other; a single group unless the network is partitioned
  * @param waits who waits for what at the end of the round
+ * @param follows whom each running node follows at the end of the round, as in {@link ExerciseResult#follows}. Also empty during an election, if the run ends in agreement
  */
 public record Round(
         int number,
@@ -25,7 +26,20 @@ public record Round(
         List<Arrow> arrows,
         Map<Integer, Status> nodes,
         List<List<Integer>> sides,
-        List<Step> waits) {
+        List<Step> waits,
+        Map<Integer, Integer> follows) {
+
+    /** Creates a round at whose end the nodes do not disagree. */
+    public Round(
+            int number,
+            long atNanos,
+            List<Step> steps,
+            List<Arrow> arrows,
+            Map<Integer, Status> nodes,
+            List<List<Integer>> sides,
+            List<Step> waits) {
+        this(number, atNanos, steps, arrows, nodes, sides, waits, Map.of());
+    }
 
     /** Creates a round at whose end nobody waits. */
     public Round(
@@ -47,14 +61,22 @@ public record Round(
                 new ArrayList<>(),
                 new LinkedHashMap<>(),
                 new ArrayList<>(),
-                new ArrayList<>());
+                new ArrayList<>(),
+                new LinkedHashMap<>());
     }
 
-    /** Replaces the states of the nodes and the sides of the network. */
-    void update(Map<Integer, Status> nodesNow, List<List<Integer>> sidesNow) {
+    /** Replaces the states of the nodes, their leaders, and the sides of the network. */
+    void update(Map<Integer, Status> nodesNow, Map<Integer, Integer> followsNow, List<List<Integer>> sidesNow) {
+        follows.clear();
+        follows.putAll(followsNow);
         nodes.putAll(nodesNow);
         sides.clear();
         sides.addAll(sidesNow);
+    }
+
+    /** Returns the leader that the picture names beside a node, or null. */
+    Integer findShownLeader(int node) {
+        return Integer.valueOf(node).equals(follows.get(node)) ? null : follows.get(node);
     }
 
     /** The state of a node, which determines how the node is drawn. */

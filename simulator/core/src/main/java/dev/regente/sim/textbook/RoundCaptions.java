@@ -5,6 +5,7 @@ import dev.regente.sim.textbook.Round.Arrow;
 import dev.regente.sim.textbook.Round.Step;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -197,7 +198,7 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
 
     /**
      * Describes the result of the exercise, with one line each for the leader, the number of messages, and the duration
-     * (called turnaround).
+     * (called turnaround). If the nodes disagree or follow a crashed node, another line says whom each follows.
      */
     public List<String> describeResult(ExerciseResult answer) {
         return describeResult(answer, true);
@@ -207,6 +208,7 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
     public List<String> describeResult(ExerciseResult answer, boolean withProblem) {
         List<String> lines = new ArrayList<>();
         lines.add(localize("Leader: ", "Líder: ") + describeLeader(answer, withProblem) + ".");
+        describeFollowers(answer.follows()).ifPresent(lines::add);
         lines.add(describeMessages(answer));
         if (!answer.endless().isEmpty()) {
             lines.add(localize(
@@ -220,6 +222,25 @@ public record RoundCaptions(boolean portuguese, boolean smallestWins) {
             lines.add(describeTurnaround(answer));
         }
         return lines;
+    }
+
+    private Optional<String> describeFollowers(Map<Integer, Integer> follows) {
+        Map<Integer, List<Integer>> byLeader = new LinkedHashMap<>();
+        follows.forEach((node, leader) -> {
+            if (!node.equals(leader)) {
+                byLeader.computeIfAbsent(leader, key -> new ArrayList<>()).add(node);
+            }
+        });
+        List<String> parts = new ArrayList<>();
+        byLeader.forEach((leader, nodes) -> parts.add(formatList(nodes)
+                + localize(" ", leader == null ? " não " : " ")
+                + (nodes.size() == 1 ? localize("follows ", "segue ") : localize("follow ", "seguem "))
+                + (leader == null ? localize("no node", "nenhum nó") : leader.toString())
+                + (leader == null || follows.containsKey(leader)
+                        ? ""
+                        : localize(", which is down", ", que está fora do ar"))));
+        String text = String.join("; ", parts.subList(0, Math.min(parts.size(), MAX_LISTED)));
+        return parts.isEmpty() ? Optional.empty() : Optional.of(text + (parts.size() > MAX_LISTED ? "; …" : "."));
     }
 
     private String describeLeader(ExerciseResult answer, boolean withProblem) {

@@ -15,6 +15,7 @@ import java.util.Map;
 final class RoundPanel {
     static final int HEIGHT = 370;
     static final int LABEL_SIZE = 19;
+    static final String LEADER_COLOUR = "#7a3000";
 
     private static final int LABEL_LINE = 21;
     /**
@@ -119,6 +120,10 @@ final class RoundPanel {
             double size = 2 * nodeRadius + 4;
             double crown = round.nodes().get(node) == Status.LEADING ? CROWN_HEIGHT * nodeRadius : 0;
             occupied.add(new Box(positionOf(node).plusScaled(UP, crown / 2), size, size + crown));
+            Integer leader = round.findShownLeader(node);
+            if (leader != null) {
+                drawLeaderTag(node, "→" + leader);
+            }
         }
         List<Arrow> labelled = new ArrayList<>();
         // The arrows along the ring choose first, because those that skip a node also have the inside.
@@ -138,6 +143,16 @@ final class RoundPanel {
             }
         }
         return labelled;
+    }
+
+    /** Writes outside the circle, next to a node, whom that node follows. */
+    private void drawLeaderTag(int node, String text) {
+        Point out = centre.directionTo(positionOf(node));
+        double tagWidth = BOLD * SvgWriter.estimateWidth(text, LABEL_SIZE);
+        double gap = nodeRadius + (Math.abs(out.x()) * tagWidth + Math.abs(out.y()) * LABEL_LINE) / 2;
+        Box box = new Box(positionOf(node).plusScaled(out, gap), tagWidth, LABEL_LINE);
+        drawing.drawCentredText(box.middle(), text, LABEL_SIZE, LEADER_COLOUR);
+        occupied.add(box);
     }
 
     private boolean goesToSuccessor(Arrow arrow) {
@@ -222,7 +237,8 @@ final class RoundPanel {
     }
 
     static void drawNode(SvgWriter drawing, Point at, double radius, Status status, String label) {
-        String fill = status == Status.LEADING ? "#7a3000" : status == Status.FOLLOWING ? "#d3e1ee" : SvgWriter.PAPER;
+        String fill =
+                status == Status.LEADING ? LEADER_COLOUR : status == Status.FOLLOWING ? "#d3e1ee" : SvgWriter.PAPER;
         boolean isOut = status == Status.DOWN || status == Status.PASSIVE;
         drawing.drawCircle(at, radius, fill, isOut ? SvgWriter.FAINT : SvgWriter.INK, 2);
         if (status == Status.LEADING) {

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Watches a simulated election and divides its events into rounds, so that it can be shown step by step as in a
@@ -87,13 +88,20 @@ public final class RoundRecorder implements Checker {
                 0, 0, eventSteps.createInitialSteps(), List.of(), nodes, List.of(List.copyOf(nodes.keySet())));
         List<RingTrips.Trip> endless = answer.findEndlessTrips();
         List<Round> byLap = answer.trips().goesRound() ? laps.buildLaps(start.steps(), endless) : List.of();
+        ExerciseResult result = answer.computeAnswer();
+        if (result.follows().isEmpty()) {
+            // Nodes differ for a while in every election, which is worth showing only if that one fails.
+            Stream.concat(rounds.stream(), byLap.stream())
+                    .filter(each -> !each.arrows().isEmpty() || !each.waits().isEmpty())
+                    .forEach(each -> each.follows().clear());
+        }
         return new ElectionRounds(
                 scenario.name(),
                 AlgorithmCatalog.isRing(cluster) || !byLap.isEmpty(),
                 start,
                 endless.isEmpty() ? rounds : endAfter(laps.findLastNewRound(endless, lastRoundOutsideLaps)),
                 cutShort && endless.isEmpty(),
-                answer.computeAnswer(),
+                result,
                 byLap);
     }
 
@@ -105,7 +113,15 @@ public final class RoundRecorder implements Checker {
         steps.add(new Step(Action.GOES_ON, 0, "", List.of()));
         first.set(
                 count - 1,
-                new Round(count, last.atNanos(), steps, last.arrows(), last.nodes(), last.sides(), last.waits()));
+                new Round(
+                        count,
+                        last.atNanos(),
+                        steps,
+                        last.arrows(),
+                        last.nodes(),
+                        last.sides(),
+                        last.waits(),
+                        last.follows()));
         return first;
     }
 
@@ -149,7 +165,7 @@ public final class RoundRecorder implements Checker {
         lastEventNanos = event.atNanos();
         Map<Integer, Status> nodes = new LinkedHashMap<>();
         world.nodes().forEach(node -> nodes.put(labels.labelOf(node), determineStatus(node, world)));
-        round.update(nodes, eventSteps.sides());
+        round.update(nodes, answer.findDisagreement(), eventSteps.sides());
         updateWaits(round, world);
         round.steps().addAll(steps);
         addToLap(event, sent, steps, round);

@@ -9,6 +9,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,8 @@ class TextbookExerciseRunnerTest {
             bully, nodes: 5, down: [5], starters: [4], settings: { form: tanenbaum }  |                          | 4  | 4  | 3  | 3
             bully, nodes: 3, starters: [3], settings: { form: coulouris }             | {at: 9ms, crash: 3}, {at: 20ms, elect: 2} | 2 | 3 | 3 | 1 1
             bully, nodes: 4, down: [4], starters: [2]                                 | {at: 20ms, restart: 4}   | 4  | 9  | 7  | 4 1
+            bully, nodes: 4, down: [4], starters: [2]                                 | {at: 40ms, elect: 2}, {at: 42ms, elect: 1} | 3 | 17 | 12 | 4 4
+            bully, nodes: 3, down: [3], starters: [1]                                 | {at: 33ms, restart: 3}, {at: 36ms, elect: 1} | 3 | 15 | 13 | 4 1 3
             bully, nodes: 3, initial-leader: 3                                        | {at: 5ms, crash: 3}, {at: 9ms, elect: 1} | 2 | 5 | 3 | 4
             bully, nodes: 5, down: [3, 5], starters: [2]                              | {at: 100ms, restart: 5}  | 5  | 12 | 7  | 4 1
             bully, nodes: 3, down: [3], starters: [2]                                 | {at: 2500us, crash: 2}, {at: 90ms, restart: 3} | 3 | 4 | 2 | 3 1
@@ -64,6 +67,10 @@ class TextbookExerciseRunnerTest {
         ExerciseResult answer = rounds.answer();
         assertThat(answer.leaders()).containsExactly(leader);
         assertThat(answer.allAgreeOnLeader()).isTrue();
+        assertThat(answer.follows()).isEmpty();
+        if (faults == null) {
+            assertThat(rounds.all()).allMatch(round -> round.follows().isEmpty());
+        }
         assertThat(List.of(answer.totalMessagesSent(), answer.delivered())).containsExactly(sent, delivered);
         assertThat(answer.turnaroundNanos().stream()
                         .map(nanos -> "" + nanos / 1_000_000)
@@ -230,6 +237,30 @@ class TextbookExerciseRunnerTest {
         assertThat(ENGLISH.describeProblem(TextbookExerciseRunner.runAndRecordRounds(scenario(cluster, faults))
                         .answer()))
                 .contains(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bully, nodes: 5, starters: [3] | {at: 20ms, partition: [[1,2,3],[4,5]]}, {at: 21ms, elect: 3} | 3 3 5 | 1 and 2 follow 3; 4 follows 5. | 1 e 2 seguem 3; 4 segue 5.
+            ring, ids: [0,1,2,3], down: [3], starters: [0] | {at: 5500us, crash: 2, silent: true} | 2 2 | 0 and 1 follow 2, which is down. | 0 e 1 seguem 2, que está fora do ar.
+            bully, nodes: 3, starters: [1], wins: smallest | {match: COORDINATOR 1->3, do: drop}, {at: 9ms, crash: 1} | 1 | 2 follows 1, which is down; 3 follows no node. | 2 segue 1, que está fora do ar; 3 não segue nenhum nó.
+            """)
+    void pictureAndAnswerSayWhomEachFollows(
+            String cluster, String faults, String tags, String english, String portuguese) {
+        ElectionRounds rounds = TextbookExerciseRunner.runAndRecordRounds(scenario(cluster, faults));
+        ElectionFigure figure = new ElectionFigure(rounds, ENGLISH, List.of());
+        String last = figure.drawSingleRound(rounds.all().get(rounds.all().size() - 1));
+
+        assertThat(Pattern.compile(">→([0-9]+)<").matcher(last).results().map(tag -> tag.group(1)))
+                .containsExactly(tags.split(" "));
+        assertThat(last).contains("follows node n");
+        assertThat(ENGLISH.describeResult(rounds.answer())).element(1).isEqualTo(english);
+        assertThat(new RoundCaptions(true).describeResult(rounds.answer()))
+                .element(1)
+                .isEqualTo(portuguese);
+        if (rounds.isRing()) {
+            assertThat(figure.drawLaps(1, 2)).contains(">→2<");
+        }
     }
 
     @ParameterizedTest

@@ -3,10 +3,16 @@ package dev.regente.sim.playground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.cli.SimCommand;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.ScenarioSetting;
+import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -77,6 +83,54 @@ class TextbookIT extends PlaygroundFixture {
                 .isZero();
         assertThat(saved("ring.svg")).isEqualTo(Files.readString(figure));
         assertThat(browser.drainConsoleErrors()).isEmpty();
+    }
+
+    @Test
+    void recipesOfTheCoursePageGiveTheScenariosOfTheTextbookMode() throws IOException {
+        enter();
+        Path course = Path.of(System.getProperty("regente.home", "../.."), "docs/course");
+        Map<String, String> changes = Map.of(
+                "wins", "smallest: true",
+                "settings", "algorithm: 'coulouris'",
+                "faults",
+                        "later: [{at: 20, kind: 'crash', node: 6}, {at: 25, kind: 'elect', node: 1}, {at: 50, kind: 'restart', node: 7}]");
+        for (String page : List.of("bully-and-ring.md", "bully-and-ring.pt-BR.md")) {
+            List<MatchResult> recipes = Pattern.compile("\\| `([a-z]+): ([^`]+)`")
+                    .matcher(Files.readString(course.resolve(page)))
+                    .results()
+                    .toList();
+            assertThat(recipes).extracting(recipe -> recipe.group(1)).hasSameElementsAs(changes.keySet());
+            for (MatchResult recipe : recipes) {
+                String yaml =
+                        (String) browser.evaluate("Exercise.yaml({algorithm: 'bully', ids: [0, 1, 2, 3, 4, 5, 6, 7],"
+                                + " down: [7], starters: [4], later: [], " + changes.get(recipe.group(1)) + "}, 'x')");
+                Scenario ofPage = ScenarioYaml.read(
+                        page,
+                        Files.readString(course.resolve("bully-and-ring/bully.yaml")),
+                        List.of(
+                                new ScenarioSetting(recipe.group(1), recipe.group(2)),
+                                new ScenarioSetting("name", "x")));
+                assertThat(ofPage).isEqualTo(ScenarioYaml.read("mode", yaml).until(ofPage.untilNanos()));
+            }
+        }
+    }
+
+    @Test
+    void followersOfACrashedLeaderAreShownOnASmallProjector() {
+        browser.resizeWindow(1024, 768);
+        enter();
+        select("algorithm", "ring");
+        typeIds("0 1 2 3 4 5 6 7");
+        clickNode(7);
+        clickNode(3);
+        for (int round = 1; round < 10; round++) {
+            act("next");
+        }
+        clickNode(6);
+        act("last");
+        browser.saveScreenshot("textbook-followers");
+        assertThat(browser.readText("#book-answer")).contains("0, 1, 2, 3, 4 and 5 follow 6, which is down.");
+        assertThat(browser.readText("#book-panel").split("→6", -1)).hasSize(7);
     }
 
     @Test
