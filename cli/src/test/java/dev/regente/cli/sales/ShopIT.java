@@ -239,7 +239,7 @@ class ShopIT extends PagesFixture {
         browser.click("#logout");
         page.logIn(cluster.address(1));
 
-        browser.awaitText("#payments", "Pix 4 lançamentos", "73,00", "Não informado");
+        browser.awaitText("#payments", "Pix (4 lançamentos)", "73,00", "Não informado");
         assertThat(
                         browser.evaluate(
                                 "import('/web/payments.js').then(({paymentLines}) => paymentLines({total: '10', count: 4,"

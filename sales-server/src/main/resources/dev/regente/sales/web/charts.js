@@ -90,7 +90,7 @@ export function ranking(parent, entries, title) {
     const sales = entry.count === 1 ? say('rank.one') : say('rank.many', number(entry.count));
     const first = entry.total === entries[0].total && entry.count > 0;
     return make('tr', { class: first ? 'first' : null },
-      make('th', { scope: 'row' }, make('bdi', {}, entry.name), ' ', make('small', {}, sales),
+      make('th', { scope: 'row' }, make('bdi', {}, entry.name), ' ', make('small', {}, `(${sales})`),
         make('span', { class: 'track', 'aria-hidden': 'true' }, fill)),
       make('td', { class: 'number' }, money(entry.total)));
   });
