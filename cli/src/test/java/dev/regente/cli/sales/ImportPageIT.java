@@ -2,8 +2,10 @@ package dev.regente.cli.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sales.client.view.LocalizedMessages;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,7 +133,7 @@ class ImportPageIT extends PagesFixture {
     }
 
     @Test
-    void lineThatIsLeftOutAlthoughItsIdIsNewGetsAWarning() throws Exception {
+    void lineThatLooksRecordedIsShownWithTheQuestion() throws Exception {
         String sale = "id;Loja;Vendedor;Created (UTC);Valor\n%s;martins-1;45678901234;2024-05-%s;45,00\n";
         openImport();
         upload("7.csv", sale.formatted("tx-a", "07 15:00"));
@@ -141,11 +143,11 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#total", "1.715,00");
 
         upload("8.csv", sale.formatted("tx-b", "08 00:30"));
-        browser.awaitText("#import strong", "embora seus ids não estejam registrados: 1", "Registrar estas também");
+        browser.awaitText("#import-alike", "Linha 2: tx-b;martins-1", "Estas mesmas vendas já foram digitadas");
+        browser.awaitText("#import", "Não há nada para registrar");
         press("#import .doubt input");
 
         browser.awaitText("#import", "Registrar 1 venda");
-        assertThat(browser.readText("#import")).doesNotContain("ficam de fora");
 
         // The other tests expect the sample sales.
         // The preview has a table too.
@@ -154,6 +156,71 @@ class ImportPageIT extends PagesFixture {
         browser.replaceFieldText("#import-reason", "teste");
         browser.click("dialog .primary");
         browser.awaitText("#total", "1.670,00");
+    }
+
+    /** A row of {@link ImportHistoriesIT}: ids restart on each till, and the second till's Monday is followed by its week. */
+    @Test
+    void managerWhoFollowsThePageGetsTheTrueTotal() throws Exception {
+        String headings = "id;Loja;Vendedor;Data;Valor;Produto\n";
+        String sale = "%d;martins-1;45678901234;%d/06/2024;%d,00;<b>Pão</b>\n";
+        String monday = sale.formatted(1, 17, 25);
+        String tuesday = sale.formatted(2, 18, 10);
+        openImport();
+        upload("till-1.csv", headings + sale.formatted(1, 17, 30) + tuesday);
+        recordAndAwaitTotal("till-1.csv", "1.710,00");
+        upload("monday.csv", headings + monday);
+        browser.awaitText("#import .error", "Se os ids recomeçam a cada dia ou em cada caixa, ignore a coluna");
+        press("#import .buttons button");
+        recordAndAwaitTotal("monday.csv", "1.735,00");
+
+        // The page remembers to ignore the ids of files with these headings.
+        upload("week.csv", headings + monday + tuesday);
+        browser.awaitText(
+                "#import-alike",
+                "Linha 2: " + monday.strip(),
+                "Linha 3: " + tuesday.strip(),
+                new LocalizedMessages(Locale.forLanguageTag("pt")).formatMessage("import.ask-alike"),
+                "Algumas: apague do arquivo todas as vendas já registradas, escolha-o de novo e marque a opção");
+        browser.executeScript("document.getElementById('import-alike').scrollIntoView()");
+        takePictures("import-alike");
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        browser.emulatePhone();
+        assertThat(browser.isTooWide()).as("sideways scrolling on a phone").isFalse();
+        browser.emulateDesktop();
+        upload("rest.csv", headings + tuesday);
+        browser.awaitText(
+                "#import-alike", "Linha 2: " + tuesday.strip(), "Nenhuma (as vendas registradas são de outro caixa");
+        press("#import-alike input");
+        recordAndAwaitTotal("rest.csv", "1.745,00");
+        browser.awaitText("#import-status", "estava errada, cancele esta importação");
+
+        // A void changes which lines of an open file look recorded. The other tests expect the sample sales.
+        upload("week.csv", headings + monday + tuesday);
+        browser.awaitText("#import", "week.csv: 2 vendas", "Não há nada para registrar");
+        browser.executeScript("document.getElementById('stores').scrollIntoView()");
+        takePictures("rankings");
+        for (String total : new String[] {"1.735,00", "1.710,00", "1.670,00"}) {
+            String latest = (String) browser.executeScript(
+                    "return document.querySelector('#import tr:not(.voided) td + td').textContent");
+            press("#import tr:not(.voided) button");
+            browser.replaceFieldText("#import-reason", "teste");
+            browser.await(
+                    "(({ top, bottom }) => Math.abs(top + bottom - innerHeight) < 2)(document.querySelector('dialog').getBoundingClientRect())");
+            browser.click("dialog .primary");
+            browser.awaitText("#total", total);
+            browser.await("[...document.querySelectorAll('#import .voided')].some((row) => row.textContent.includes('"
+                    + latest + "'))");
+        }
+        browser.awaitText("#import-record", "Registrar 2 vendas");
+        browser.awaitText("#import-status", "marque a coluna de ids");
+        assertThat(browser.drainConsoleErrors()).isEmpty();
+    }
+
+    private void recordAndAwaitTotal(String file, String total) {
+        browser.awaitText("#import .found", file);
+        press("#import-record");
+        browser.awaitText("#total", total);
+        browser.awaitText("#import tbody:has(button)", file);
     }
 
     @Test

@@ -140,7 +140,7 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
         }
         int before = sales.size();
         List<SaleRow> rows = upload.rows();
-        newIdCount = finder.newIdCount();
+        newIdCount = finder.similarLines().newIdCount();
         for (SaleRow row : rows) {
             finder.selectSaleToRecord(row, false).ifPresent(sent -> {
                 Recorded sale = new Recorded(sent.id(), sent.date(), sent.store(), "", sent.amount(), false, Set.of());

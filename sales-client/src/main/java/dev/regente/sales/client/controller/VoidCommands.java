@@ -55,7 +55,9 @@ public final class VoidCommands {
                 int changed = client.voidOrRestoreImport(target.importId, reason, false, false);
                 print(
                         newJsonObject().put("import", target.importId).put("voided", changed),
-                        texts().formatMessage("void.import", changed, target.importId));
+                        texts().formatMessage("void.import", changed, target.importId)
+                                + System.lineSeparator()
+                                + texts().formatMessage("void.import.again"));
             } else if (confirmed || askConfirmation(client)) {
                 print(client.voidSale(target.id, reason), texts().formatMessage("void.done", target.id));
             }

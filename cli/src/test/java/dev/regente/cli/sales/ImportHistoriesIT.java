@@ -1,0 +1,221 @@
+package dev.regente.cli.sales;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.cli.sales.ShopHistory.Event;
+import dev.regente.cli.sales.TestShop.Result;
+import dev.regente.sales.client.SalesCommand;
+import dev.regente.sales.client.model.SalesClient;
+import dev.regente.support.Seeds;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/** A manager who does what the import says gets the true total. Each test has a store of its own on real servers. */
+class ImportHistoriesIT {
+    @TempDir
+    private static Path directory;
+
+    private static RealCluster cluster;
+    private static SalesClient client;
+    private static List<String> connection;
+
+    private TestShop shop;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = RealCluster.inThisProcess("--zone", "America/Sao_Paulo");
+        client = cluster.client();
+        client.login(TestShop.MANAGER, "demo");
+        String session = "--session-file=" + directory.resolve("session");
+        connection = List.of("--servers=" + cluster.servers(), session, "--lang=en", "--deadline=5m");
+        Stream<String> login = Stream.concat(Stream.of("login", "--cpf", TestShop.MANAGER), connection.stream());
+        assertThat(new CommandLine(new SalesCommand(new ScriptedTerminal("demo")))
+                        .setOut(new PrintWriter(new StringWriter()))
+                        .execute(login.toArray(String[]::new)))
+                .isZero();
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void openShop() throws Exception {
+        shop = new TestShop(client, connection, directory);
+    }
+
+    /**
+     * The columns are the {@link ShopHistory}, what the texts tell this manager, and by how much the total ends too high. No wording
+     * can help the last four rows, because the import does not stop; {@code docs/sales/importing.md} names them.
+     */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            ALL          LONG    DAY              1 PLAIN               | --again | 0
+            NONE         NO_IDS  MONDAY_THEN_WEEK 1 PLAIN               | --again | 0
+            NONE         SHORT   MONDAY_THEN_WEEK 1 TWICE               | --again | 0
+            NONE         NO_IDS  DAY              2 PLAIN               | --all | 0
+            NONE         LONG    UTC_DAY          1 PLAIN               | --all | 0
+            NONE         LONG    MONDAY_THEN_WEEK 2 PLAIN               | --all | 0
+            NONE         NO_IDS  MONDAY_THEN_WEEK 2 PLAIN               | --all, --again, delete recorded | 0
+            SOME         LONG    UTC_DAY          1 PLAIN               | --again, delete recorded, --all | 0
+            SOME         PER_DAY DAY              1 PLAIN               | --again, ignore ids | 0
+            NONE         PER_TILL DAY             2 TWICE               | ignore ids, --all, --again | 0
+            NONE         LONG    DAY              1 AMOUNT_CORRECTED    | void, ignore ids | 0
+            NONE         NO_IDS  DAY              1 AMOUNT_CORRECTED    | void | 0
+            NONE         LONG    SO_FAR           1 SALE_VOIDED         | delete voided | 0
+            TWO_SELLERS  NO_IDS  DAY              1 PLAIN               | delete other seller's, --again | 0
+            NONE         LONG    UTC_DAY          1 BLIND_AGAIN         | --all | 0
+            SOME         LONG    DAY              1 BLIND_ALL           | --again, void, ignore ids | 0
+            NONE         NO_IDS  DAY              2 VOIDED_BY_MISTAKE   | --all, restore | 0
+            NONE         NO_IDS  DAY              2 VOIDED_AND_REPEATED | --all, add note, --again | 0
+            NONE         LONG    DAY              2 VOIDED_AND_REPEATED | --all, ignore ids, --again | 0
+            SOME         LONG    DAY              1 ADVICE_OF_0_13      | --again | 0
+            SOME         NO_IDS  DAY              2 ADVICE_OF_0_13      | --again, add note, --all | 0
+            NONE         LONG    DAY              1 LINE_REMOVED        | "" | 7
+            OTHER_SELLER LONG    DAY              1 PLAIN               | "" | 261
+            NONE         NO_IDS  DAY              1 TYPED_SALE_VOIDED   | "" | 41
+            SOME         PER_TILL DAY             2 BLIND_AGAIN         | --again, ignore ids, --all | -35
+            """)
+    void managerWhoFollowsTheTextsGetsTheTrueTotal(String name, String steps, int excess) throws Exception {
+        ShopHistory history = ShopHistory.parse(name);
+        ImportingManager manager = new ImportingManager(shop, history);
+
+        assertThat(liveAndFindExcess(history, manager)).as(shop::transcript).isEqualTo(excess);
+        assertThat(manager.steps()).as(shop::transcript).isEqualTo(steps);
+    }
+
+    /** As many consecutive seeds as there are combinations run each of them once. */
+    static Stream<ShopHistory> sample() {
+        List<ShopHistory> all = ShopHistory.combinations();
+        Collections.shuffle(all, new Random(1));
+        return IntStream.of(Seeds.of(3, 120)).mapToObj(seed -> all.get(Math.floorMod(seed, all.size())));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("sample")
+    void onlyACorrectionThatDoesNotStopEndsWithAnotherTotal(ShopHistory history) throws Exception {
+        ImportingManager manager = new ImportingManager(shop, history);
+
+        int excess = liveAndFindExcess(history, manager);
+
+        int wrongLine = history.event() == Event.LINE_REMOVED ? ShopHistory.SURPLUS_AMOUNT : 0;
+        assertThat(excess).as(() -> history + shop.transcript()).isEqualTo(manager.missedCorrection() ? wrongLine : 0);
+    }
+
+    private int liveAndFindExcess(ShopHistory history, ImportingManager manager) throws Exception {
+        try {
+            int truth = history.live(shop, manager);
+            return shop.total() - truth;
+        } catch (AssertionError e) {
+            throw new AssertionError(history + ": " + e.getMessage() + shop.transcript(), e);
+        }
+    }
+
+    private Result run(String file, String... options) throws Exception {
+        List<String> all = new ArrayList<>(List.of("--store", shop.store));
+        all.addAll(List.of(options));
+        return shop.importFile(file.replace("#", shop.store), all);
+    }
+
+    @Test
+    void importOfTheWrongColumnIsVoidedAndRepeatedWithoutItsIds() throws Exception {
+        String cards = "id,date,Gross,Net\n#-a,2021-09-23,100.00,97.00\n#-b,2021-09-23,50.00,48.00\n";
+        run(cards, "--column=amount=Net");
+
+        Result changed = run(cards, "--column=amount=Gross");
+        shop.voidImport(shop.listImports().get(0));
+        Result refused = run(cards, "--column=amount=Gross", "--again");
+        run(cards, "--column=amount=Gross", "--column=ignore=id");
+
+        assertThat(ImportMessage.read(changed.err())).containsKey(ImportMessage.CHANGED);
+        assertThat(ImportMessage.read(refused.err())).containsKey(ImportMessage.ID_TAKEN);
+        assertThat(shop.total()).isEqualTo(150);
+    }
+
+    /** Why the lines keep their voided ids: the repetition cannot tell its own sales from another till's. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--again", "--all"})
+    void fileThatWasRecordedAgainAfterAVoidIsNotRecordedOnceMore(String choice) throws Exception {
+        String till = "store,date,amount\n#,2021-09-24,10.00\n#,2021-09-24,40.00\n";
+        run(till);
+        shop.voidImport(shop.listImports().get(0));
+        run(till, choice);
+
+        Result repeated = run(till, "--all", "--json");
+
+        assertThat(shop.total()).isEqualTo(50);
+        assertThat(ImportMessage.read(repeated.err())).containsOnlyKeys(ImportMessage.VOIDED_IDS_NOTE);
+    }
+
+    @Test
+    void ordinaryOverlapGetsNoWarningAndADryRunNoUndo() throws Exception {
+        String monday = "date,amount\n2021-09-20,10.00\n";
+        String week = monday + "2021-09-21,20.00\n";
+        run(monday);
+
+        Result dry = run(week, "--dry-run");
+        Result dryAgain = run(week, "--dry-run", "--again");
+        Result again = run(week, "--again");
+        Result json = run(week + "2021-09-22,30.00\n", "--again", "--json");
+
+        assertThat(ImportMessage.read(dry.out())).containsKeys(ImportMessage.EXAMPLE, ImportMessage.CHOOSE);
+        assertThat(ImportMessage.read(dryAgain.out())).containsOnlyKeys(ImportMessage.OTHER, ImportMessage.EXAMPLE);
+        assertThat(ImportMessage.read(again.out())).containsKeys(ImportMessage.QUESTION, ImportMessage.LEFT_OUT);
+        assertThat(ImportMessage.read(again.err())).containsOnlyKeys(ImportMessage.OTHER);
+        assertThat(dry.err() + dryAgain.err() + json.err()).isEmpty();
+        assertThat(json.out().lines()).singleElement().asString().contains("\"alike\":2");
+        assertThat(shop.total()).isEqualTo(60);
+    }
+
+    /** Only for a line in the middle is a large file read again. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10_000, 20_001})
+    void stopOfALargeFileShowsTheLineThatLooksRecorded(int amount) throws Exception {
+        StringBuilder file = new StringBuilder("store,date,amount\n");
+        IntStream.rangeClosed(1, 20_001).forEach(each -> file.append("#,2021-09-25," + each + ".00\n"));
+        shop.type(TestShop.SELLER, LocalDate.of(2021, 9, 25), amount);
+
+        assertThat(run(file.toString()).err().lines().filter(line -> line.startsWith("  line ")))
+                .singleElement()
+                .asString()
+                .endsWith(",2021-09-25," + amount + ".00");
+    }
+
+    /** As long as the week has recorded nothing, {@code --all} would ignore its ids, and double Monday. */
+    @Test
+    void allIsNotAdvisedAloneWhileItWouldIgnoreTheIds() throws Exception {
+        String monday = "id,date,amount\n#-1,2021-09-20,25.00\n";
+        String tuesday = "#-2,2021-09-21,10.00\n";
+        run(monday);
+        shop.type(TestShop.SELLER, LocalDate.of(2021, 9, 21), 10); // at another till
+
+        Result dry = run(monday + tuesday + "#-3,2021-09-21,5.00\n", "--again", "--dry-run");
+        Result again = run(monday + tuesday, "--again");
+        run("id,date,amount\n" + tuesday, "--all");
+
+        assertThat(ImportMessage.read(dry.err())).containsOnlyKeys(ImportMessage.NEW_IDS_DELETE);
+        assertThat(ImportMessage.read(again.err() + again.out()))
+                .containsKeys(ImportMessage.NEW_IDS_DELETE, ImportMessage.LEFT_OUT_REDO)
+                .doesNotContainKey(ImportMessage.VOID);
+        assertThat(shop.total()).isEqualTo(45);
+    }
+}
