@@ -46,6 +46,7 @@ public final class TableFile {
     private int summaryLine;
     private boolean uses1904Dates;
     private boolean hasByteOrderMark;
+    private boolean hasQuotedHeadings;
 
     /**
      * Detects the format of a file.
@@ -161,6 +162,7 @@ public final class TableFile {
                 String plain = TextNormalizer.normalize(TextNormalizer.truncate(line.text()));
                 if (header == null) {
                     header = isHeader(line.cells()) ? line : null;
+                    hasQuotedHeadings |= sheet == null && isQuotedRowOfHeadings(line);
                     isSummary =
                             TOTALS.matcher(plain).find() || isSummary || (header == null && plain.startsWith("total"));
                 } else if (isDetailHeader(line.cells(), header.cells())) {
@@ -199,6 +201,13 @@ public final class TableFile {
                 && cells.stream().noneMatch(cell -> cell.matches("[\\d\\W]*\\d[\\d\\W]*"))
                 && HeadingPatterns.hasHeading(SaleField.DATE, cells)
                 && isHeader(cells);
+    }
+
+    /** Returns whether a line has only one cell, because quotes enclose several headings and their separators. */
+    private static boolean isQuotedRowOfHeadings(Table.Line line) {
+        List<String> cells =
+                line.cells().stream().filter(cell -> !cell.isEmpty()).toList();
+        return cells.size() == 1 && countTextCells(List.of(cells.get(0).split("[" + new String(SEPARATORS) + "]"))) > 1;
     }
 
     private static long countTextCells(List<String> cells) {
@@ -326,6 +335,9 @@ public final class TableFile {
             return new UnusableFileException("file-empty");
         }
         List<String> cells = closest.get();
+        if (hasQuotedHeadings && countTextCells(cells) <= 1 && !hasColumn(SaleField.AMOUNT, cells)) {
+            return new UnusableFileException(UnusableFileException.QUOTED_LINES);
+        }
         return createMissingColumnsError(cells, field -> hasColumn(field, cells));
     }
 

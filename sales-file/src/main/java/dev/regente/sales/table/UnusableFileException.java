@@ -18,6 +18,9 @@ public final class UnusableFileException extends IOException {
     /** The message key if only the store column is missing. */
     static final String NO_STORE_COLUMN = "file-store";
 
+    /** The message key if no columns were recognized because each line is quoted as a whole. */
+    static final String QUOTED_LINES = "file-quoted-lines";
+
     /** The message key if two columns have headings for the same role. */
     static final String SAME_ROLE = "file-columns";
 
@@ -93,7 +96,7 @@ public final class UnusableFileException extends IOException {
      * missing columns have the same code, {@code file-header}.
      */
     public String reason() {
-        return isMissingColumn() ? NO_HEADER : messageKey;
+        return isMissingColumn() || messageKey.equals(QUOTED_LINES) ? NO_HEADER : messageKey;
     }
 
     public String messageKey() {

@@ -111,6 +111,11 @@ class SalesFileTest {
                 "boutique,amount           | file-store",
                 "store,sum of all          | file-amount",
                 "boutique,how much         | file-header",
+                "\"store,amount\"/\"x,1\"    | file-quoted-lines",
+                "\"data;valor\"/\"1;2,00\"   | file-quoted-lines",
+                "\"foo,bar\";;/\"x,1\";;     | file-quoted-lines",
+                "Report/\"a,\"\"b\"\"\"/\"x,1\" | file-quoted-lines",
+                "\"Sales, May\"/boutique,how much | file-header",
                 "store,amount,store/x,1,y  | file-columns",
                 "\"store,amount/x,1        | file-quote [1]"
             })
