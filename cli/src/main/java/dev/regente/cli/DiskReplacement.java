@@ -1,28 +1,47 @@
 package dev.regente.cli;
 
 import dev.regente.election.Election;
+import dev.regente.election.ElectionBuilder;
+import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.VotingState;
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.LogPhrases;
+import dev.regente.election.members.StoppedNode;
+import dev.regente.election.members.StoredVotes;
+import dev.regente.election.storage.StorageException;
+import dev.regente.election.tcp.Mesh;
+import dev.regente.sales.log.ReplicaWiring;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.ExitCode;
 
 /**
- * Implements {@code regente node replace}, which lets a voting node that has lost its data directory continue with an
- * empty one. The election performs the replacement. This class waits until the node may vote again, and meanwhile
- * prints what the node is waiting for.
- *
- * @param election an election that was started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk()}
+ * Implements {@code regente node replace} and {@code regente server replace}, which let a voting node that has lost its
+ * data directory continue with an empty one. The election performs the replacement. This class waits until the node may
+ * vote again, and meanwhile prints what the node is waiting for.
  */
-record DiskReplacement(Election election, Findings findings, boolean force, PrintStream out, PrintStream err) {
+final class DiskReplacement {
+    static final String FORCE_HELP = "With replace: proceed when a majority of the voters has answered, instead of all"
+            + " of them. This is unsafe: if only the missing voters know the last term in which this node"
+            + " voted, two leaders may get the same fencing token. It also ends the wait of a restored or"
+            + " replaced sales server that is one of two voters; acknowledged sales can then be lost.";
+
+    static final String USUAL_OPTIONS =
+            "the node's usual options; for a sales server, use 'regente server replace' with the server's options";
+
     private static final long POLL_MILLIS = 100;
     private static final long TIMEOUT_MILLIS = 60_000;
     /**
@@ -35,18 +54,93 @@ record DiskReplacement(Election election, Findings findings, boolean force, Prin
     /** How long it then waits for their greetings, which show whether they have missed a replacement. */
     private static final long GREETINGS_WAIT_MILLIS = 1_000;
 
-    /** What the events of the election have said. Thread-safe. */
-    static final class Findings {
-        private volatile boolean hasExistingVotes;
-        /** A sentence with the voters without which the replacement was forced; empty if all have answered. */
-        private volatile String silentVoters = "";
+    private final String program;
+    private final Path data;
+    private final boolean force;
+    private final Optional<StoredVotes> before;
+    private final PrintStream out = System.out;
+    private final PrintStream err = System.err;
+    private Election election;
 
-        void add(Explanation explanation) {
-            if (explanation.key().equals(Explanation.NOTHING_TO_REPLACE)) {
-                hasExistingVotes = true;
-            } else if (explanation.key().equals(ElectionKernel.REPLACED_WITHOUT)) {
-                silentVoters = explanation.toSentence();
+    private volatile boolean hasExistingVotes;
+    /** A sentence with the voters without which the replacement was forced; empty if all have answered. */
+    private volatile String silentVoters = "";
+
+    /**
+     * Reads what the directory holds before the replacement.
+     *
+     * @param program {@code node} or {@code server}
+     */
+    DiskReplacement(String program, Path data, boolean force) {
+        this.program = "regente " + program;
+        this.data = data;
+        this.force = force;
+        this.before = readVotes(data);
+    }
+
+    private static Optional<StoredVotes> readVotes(Path data) {
+        try (StoppedNode stopped = new StoppedNode(data)) {
+            return Optional.of(stopped.votes());
+        } catch (StorageException e) {
+            // The directory is new, or the start reports the problem.
+            return Optional.empty();
+        }
+    }
+
+    /** Makes the builder's election replace its disk. */
+    ElectionBuilder configure(ElectionBuilder builder) {
+        builder.protectsWritesOf(ReplicaWiring.NAME).listener(this::onEvent);
+        return force ? builder.replacesLostDiskRiskingRepeatedTokens() : builder.replacesLostDisk();
+    }
+
+    private void onEvent(ElectionEvent event) {
+        String key =
+                event.kind() == ElectionEvent.Kind.EXPLAIN ? event.explanation().key() : "";
+        if (key.equals(Explanation.NOTHING_TO_REPLACE)) {
+            hasExistingVotes = true;
+        } else if (key.equals(ElectionKernel.REPLACED_WITHOUT)) {
+            silentVoters = event.explanation().toSentence();
+        }
+    }
+
+    /** Waits for the result, prints it, closes the election that was started, and returns the exit status. */
+    int complete(Election started) {
+        election = started;
+        if (force) {
+            err.println("warning: with --force, two leaders may get the same fencing token, and acknowledged"
+                    + " sales can be lost if no voter that answers has them");
+        }
+        int status = awaitReplacement(before.filter(StoredVotes::isAdmitted).isPresent());
+        // A refused command may have acknowledged a leader too.
+        if (status == ExitCode.OK
+                || before.filter(StoredVotes::isUnusedReplacement).isPresent()) {
+            markUnusedReplacement();
+        }
+        changeDataFilesOwner(data, program + " replace");
+        return status;
+    }
+
+    /** The replacement holds without the mark, for example if a service has started on the directory at once. */
+    private void markUnusedReplacement() {
+        try (StoppedNode replaced = new StoppedNode(data)) {
+            replaced.markUnusedReplacement();
+        } catch (StorageException e) {
+            err.println("warning: the disk was replaced, but cannot be opened again: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Makes the owner of the data directory the owner of all files in it. An administrator may run {@code regente node
+     * replace} and so create these files, but the user who runs the node must be able to open them.
+     */
+    static void changeDataFilesOwner(Path data, String command) {
+        try (Stream<Path> files = Files.list(data)) {
+            for (Path file : files.toList()) {
+                AtomicFiles.giveToOwnerOfDirectory(file);
             }
+        } catch (IOException e) {
+            System.err.println(command + ": could not change the owner of the files in " + data + " (" + e
+                    + "). Make the user that runs the node their owner.");
         }
     }
 
@@ -76,14 +170,9 @@ record DiskReplacement(Election election, Findings findings, boolean force, Prin
         return text.toString();
     }
 
-    /**
-     * Waits until the replacement has succeeded or failed, prints the result, closes the election, and returns the exit
-     * status.
-     *
-     * @param wasAdmitted whether the directory could vote before this command
-     */
-    int awaitReplacement(boolean wasAdmitted) {
-        try (election) {
+    /** {@code wasAdmitted} says whether the directory could vote before this command. */
+    private int awaitReplacement(boolean wasAdmitted) {
+        try {
             // Discard the first result of explain(), because it may be computed before the election has handled the
             // request to replace the disk. All later results are computed after that request.
             election.explain();
@@ -98,8 +187,7 @@ record DiskReplacement(Election election, Findings findings, boolean force, Prin
                     return reportFailure("the disk was not replaced. " + state.toSentence(), ExitCode.SOFTWARE);
                 }
                 String reason = describeWaitReason(state);
-                if (findings.hasExistingVotes
-                        || (reason.isEmpty() && listVoters().contains(selfId()))) {
+                if (hasExistingVotes || (reason.isEmpty() && listVoters().contains(selfId()))) {
                     return closeAndReport(reason);
                 }
                 if (waited >= CONNECT_WAIT_MILLIS
@@ -111,10 +199,14 @@ record DiskReplacement(Election election, Findings findings, boolean force, Prin
                             reason.isEmpty() || isOutside
                                     ? LogPhrases.formatNode(selfId())
                                             + " is not a voter, so there is nothing to replace. Start it"
-                                            + " without 'replace'; to make it a voter, run 'regente node add'"
+                                            + " without 'replace'; its log then says how to make it a voter"
                                     : "cannot replace the disk, because no member has connected to this node: "
                                             + reason,
                             ExitCode.USAGE);
+                }
+                if (!reason.isEmpty() && isRefused(state)) {
+                    reason = "a voter refuses this command, so check that it has " + USUAL_OPTIONS
+                            + ". State of this node: " + reason;
                 }
                 if (!reason.isEmpty() && !reason.equals(lastReason) && waited > 0) {
                     lastReason = reason;
@@ -124,13 +216,14 @@ record DiskReplacement(Election election, Findings findings, boolean force, Prin
                 pause(POLL_MILLIS);
             }
             return reportFailure(
-                    "the disk was not replaced within " + TIMEOUT_MILLIS / 1_000
-                            + " s. Start the missing nodes, or see --force in --help. State of this node: "
-                            + lastReason,
+                    "the disk was not replaced within " + TIMEOUT_MILLIS / 1_000 + " s: " + lastReason
+                            + ". Start the missing nodes, and repeat the command",
                     ExitCode.SOFTWARE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.SOFTWARE;
+        } finally {
+            election.close();
         }
     }
 
@@ -154,7 +247,7 @@ record DiskReplacement(Election election, Findings findings, boolean force, Prin
         if (!force && !reachesAllVoters()) {
             // The node would lose its vote until the missing voters are back.
             return OptionalInt.of(reportFailure(
-                    "all other voters must be running. Start the missing nodes, or see --force in --help. "
+                    "all other voters must be running. Start the missing nodes, and repeat the command. "
                             + election.explain().toSentence(),
                     ExitCode.SOFTWARE));
         }
@@ -166,8 +259,13 @@ record DiskReplacement(Election election, Findings findings, boolean force, Prin
                     ExitCode.USAGE));
         }
         out.println("asking the voters again, because one of them has missed the replacement");
-        findings.hasExistingVotes = false;
+        hasExistingVotes = false;
         return OptionalInt.empty();
+    }
+
+    private static boolean isRefused(Explanation state) {
+        return state.details().stream()
+                .anyMatch(each -> each.name().matches("n[0-9]+") && Mesh.isRefusal(each.value()));
     }
 
     private boolean isIgnored() {
@@ -198,23 +296,23 @@ record DiskReplacement(Election election, Findings findings, boolean force, Prin
     private int closeAndReport(String reason) {
         // Closing the election makes the replacement durable, and delivers the remaining events.
         election.close();
-        if (findings.hasExistingVotes) {
+        if (hasExistingVotes) {
             return reportFailure(
                     "this data directory already holds votes, so there is nothing to replace; "
                             + (reason.isEmpty() ? "start the node without 'replace'" : reason),
                     ExitCode.USAGE);
         }
-        if (!findings.silentVoters.isEmpty()) {
-            out.println(findings.silentVoters + " A voter that has missed the replacement ignores this node. When all"
-                    + " voters run, check 'regente node members'; if it says so, stop this node, and run 'regente node"
-                    + " replace' on this directory again");
+        if (!silentVoters.isEmpty()) {
+            out.println(
+                    silentVoters + " A voter that has missed the replacement ignores this node. When all"
+                            + " voters run, look at this node's log; if it says so, stop the node, and repeat this command without --force");
         }
         out.println("done: this disk has replaced the lost one. Now start the node without 'replace'");
         return ExitCode.OK;
     }
 
-    private int reportFailure(String message, int code) {
-        err.println("regente node replace: " + message);
+    int reportFailure(String message, int code) {
+        err.println(program + " replace: " + message);
         return code;
     }
 }

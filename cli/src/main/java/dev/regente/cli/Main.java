@@ -239,6 +239,16 @@ public final class Main {
         };
     }
 
+    /** Returns the command for an action on a stopped node that has options of its own. */
+    private static Optional<Object> findAction(String name, String action) {
+        if (List.of("node", "server").contains(name) && action.equals(ForceAloneCommand.NAME)) {
+            return Optional.of(new ForceAloneCommand(name));
+        }
+        return name.equals("server") && action.equals("replace")
+                ? Optional.of(new ServerReplaceCommand())
+                : Optional.empty();
+    }
+
     private static int parseAndExecute(String name, String[] typed, PrintStream err) {
         for (Command command : COMMANDS) {
             if (command.name().equals(name)) {
@@ -249,11 +259,9 @@ public final class Main {
                     err.println("regente " + name + ": " + describeError(e));
                     return ExitCode.USAGE;
                 }
-                if (List.of("node", "server").contains(name)
-                        && rest.length > 0
-                        && rest[0].equals(ForceAloneCommand.NAME)) {
-                    return configureCommandLine(
-                                    new CommandLine(new ForceAloneCommand(name)), "regente " + name + " " + rest[0])
+                Optional<Object> action = rest.length == 0 ? Optional.empty() : findAction(name, rest[0]);
+                if (action.isPresent()) {
+                    return configureCommandLine(new CommandLine(action.get()), "regente " + name + " " + rest[0])
                             .execute(Arrays.copyOfRange(rest, 1, rest.length));
                 }
                 Object instance = isMembersCommand(name, rest) ? new MembersCommand(name) : instantiateCommand(command);

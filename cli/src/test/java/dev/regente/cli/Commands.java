@@ -16,6 +16,8 @@ final class Commands {
             if (command.name().equals("node")) {
                 collect("regente node members", new CommandLine(new MembersCommand("node")), all);
                 collect("regente node force-alone", new CommandLine(new ForceAloneCommand("node")), all);
+            } else if (command.name().equals("server")) {
+                collect("regente server replace", new CommandLine(new ServerReplaceCommand()), all);
             }
         }
         return all;

@@ -116,7 +116,7 @@ class DirectoryStatesIT {
         stop(3);
         start(1, peers, data(1));
         awaitHealth(1, "no coordinator is known");
-        awaitHealth(1, "force-alone");
+        awaitHealth(1, "A forced replacement");
         stop(1);
         Files.move(data(1), root.resolve("copying"));
     }

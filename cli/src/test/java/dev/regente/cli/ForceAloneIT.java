@@ -176,7 +176,7 @@ class ForceAloneIT {
 
         Election dropped = start(2, 3);
         await(() -> dropped.whyMute().orElse("").contains("'force-alone' has dropped it"), dropped::explain);
-        assertThat(dropped.whyMute().orElseThrow()).contains("see which side has the data");
+        assertThat(dropped.whyMute().orElseThrow()).contains("Which side has the data");
         dropped.close();
         Files.move(data(2), directory.resolve("dropped"));
         awaitReady(start(2, 3));

@@ -292,6 +292,11 @@ public final class Attachment<M> {
         return memberChanges == null ? "" : memberChanges.whyNotYet(next);
     }
 
+    /** See {@link MemberChanges#whyNoPart}. Called on the event loop. */
+    String findReasonToStayOut() {
+        return memberChanges == null ? "" : memberChanges.whyNoPart();
+    }
+
     /** Tells the kernel of an event of the election. Called on the event loop. */
     void forwardEvent(ElectionEvent event) {
         fromElection.apply(event).forEach(host::requestNow);

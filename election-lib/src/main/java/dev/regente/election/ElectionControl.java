@@ -64,8 +64,20 @@ public final class ElectionControl {
         try (DataDirectory data = DataDirectory.open(config.data().get(), config.cluster(), config.self())) {
             return data.wasWritten(ElectionDriver.TERM_STORE);
         } catch (StorageException e) {
-            throw new ElectionStartException(e);
+            throw new ElectionStartException(e, createCommands()::adviseOnDamage);
         }
+    }
+
+    /**
+     * Returns whether this node is the only voter, so that no other node can replace its data directory. The directory
+     * says so, or else the peers, if it is new or too damaged. Blocks. Call it only while the election does not run.
+     */
+    public boolean isOnlyVoter() {
+        return createCommands().isOnlyVoter();
+    }
+
+    private OperatorCommands createCommands() {
+        return new OperatorCommands(local.config(), local.options, !local.name.isEmpty());
     }
 
     /**

@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +32,11 @@ public final class ElectionStartException extends Exception {
         this(cause.getMessage(), cause);
     }
 
-    ElectionStartException(String message, Exception cause) {
+    ElectionStartException(StorageException cause, Supplier<String> adviceOnDamage) {
+        this(cause.describe(adviceOnDamage), cause);
+    }
+
+    private ElectionStartException(String message, Exception cause) {
         super(
                 // An interrupted thread makes file operations fail.
                 Thread.currentThread().isInterrupted()
@@ -38,6 +44,14 @@ public final class ElectionStartException extends Exception {
                         : message,
                 cause);
         this.temporary = Thread.currentThread().isInterrupted() || isTemporary(cause);
+    }
+
+    /**
+     * Returns which file of the data directory is missing or damaged; empty if the start failed for another reason.
+     * Unlike the message, this text gives no advice, so an application that keeps its own data there can add its own.
+     */
+    public Optional<String> damage() {
+        return getCause() instanceof StorageException storage ? storage.damage() : Optional.empty();
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.regente.election;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.ReplacementAdvice;
 import dev.regente.election.runtime.NamedElectionHost;
 import dev.regente.election.tcp.Mesh;
 import java.util.List;
@@ -16,8 +15,8 @@ import java.util.Map;
 final class NamedMajorityDriver extends MajorityDriver {
     private final ElectionKernel kernel;
 
-    NamedMajorityDriver(Dependencies parts, ElectionKernel kernel) {
-        super(parts, kernel);
+    NamedMajorityDriver(Dependencies parts, ElectionKernel kernel, OperatorCommands commands) {
+        super(parts, kernel, commands);
         this.kernel = kernel;
     }
 
@@ -52,11 +51,6 @@ final class NamedMajorityDriver extends MajorityDriver {
                 .toList();
     }
 
-    @Override
-    boolean hasNamedElections() {
-        return true;
-    }
-
     /** The kernel's own text names a command, which cannot replace the disk of such a node. */
     @Override
     Explanation addNonVotingWords(Explanation explanation, long nanos) {
@@ -67,8 +61,12 @@ final class NamedMajorityDriver extends MajorityDriver {
         return new Explanation(
                 worded.key(),
                 worded.details().stream()
-                        .map(each ->
-                                new Explanation.Detail(each.name(), ReplacementAdvice.forNamedElections(each.value())))
+                        .map(each -> new Explanation.Detail(each.name(), replaceCommand(each.value())))
                         .toList());
+    }
+
+    private static String replaceCommand(String text) {
+        return text.replace("node replace --force", "the application with replacesLostDiskRiskingRepeatedTokens()")
+                .replace("node replace", "the application with replacesLostDisk()");
     }
 }

@@ -178,7 +178,7 @@ abstract class Node implements Generation.Owner {
         State before = beginStart();
         boolean runs = false;
         try {
-            configured.advice().forEach(line -> LOG.warn("{}: {}", config().self(), line));
+            listAdviceAtStart().forEach(line -> LOG.warn("{}: {}", config().self(), line));
             runs = startNextGeneration(false);
         } finally {
             if (!runs) {
@@ -224,7 +224,7 @@ abstract class Node implements Generation.Owner {
             runs = startUnlessStopping(next);
             return runs;
         } catch (StorageException e) {
-            throw new ElectionStartException(adaptAdvice(e.getMessage()), e);
+            throw new ElectionStartException(e, commands()::adviseOnDamage);
         } catch (MeshException | RegistrationException e) {
             throw new ElectionStartException(e);
         } finally {
@@ -234,9 +234,11 @@ abstract class Node implements Generation.Owner {
         }
     }
 
-    /** Returns a message on a damaged data directory with the remedy that works for this kind of node. */
-    String adaptAdvice(String message) {
-        return message;
+    abstract OperatorCommands commands();
+
+    /** Returns the warnings about unwise settings that each start logs. */
+    List<String> listAdviceAtStart() {
+        return configured.advice();
     }
 
     private synchronized boolean startUnlessStopping(Generation next) {

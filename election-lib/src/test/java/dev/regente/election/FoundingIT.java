@@ -146,7 +146,7 @@ class FoundingIT {
         for (int id = 2; id <= 3; id++) {
             Election waiting = start(id, peers(1, 2, 3));
             awaitNotReady(waiting, "stop this node, and move " + data(id) + " away");
-            assertThat(waiting.whyMute().orElseThrow()).contains("may hold the last copy", "force-alone");
+            assertThat(waiting.whyMute().orElseThrow()).doesNotContain("last copy", "force-alone");
             assertThat(listVoters(waiting)).containsExactly(1);
         }
         assertThat(tokens).containsExactly(1L);
@@ -223,7 +223,7 @@ class FoundingIT {
         awaitReady(1, 2, 3);
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
             stop(3);
-            await(() -> log.has("If they are gone for good, run 'regente node remove 3 "), () -> log.lines);
+            await(() -> log.has("If it is gone for good, run 'regente node remove 3 "), () -> log.lines);
         }
         awaitReady(1, 2, 3);
     }
@@ -482,7 +482,7 @@ class FoundingIT {
 
         stopped.start();
 
-        awaitNotReady(stopped, "Restart this node");
+        awaitNotReady(stopped, "Restart its process (stop() and start() are not enough)");
     }
 
     @Test

@@ -28,7 +28,7 @@ class IgnoredSettingsTest {
                         new Member(id, own, ownPriority, "host:1", 0),
                         List.of(new Member(id, listed, listedPriority, "host:1", 0))))
                 .hasSize(words == null ? 0 : 1)
-                .allSatisfy(line -> assertThat(line).contains(words, "regente node remove 2"));
+                .allSatisfy(line -> assertThat(line).contains(words, "remove the node and add it again"));
     }
 
     @ParameterizedTest

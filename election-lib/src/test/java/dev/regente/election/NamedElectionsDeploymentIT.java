@@ -148,7 +148,7 @@ class NamedElectionsDeploymentIT {
 
     @Test
     void damagedDirectoryIsRefusedWithTheRemedyForNamedElections() throws Exception {
-        startAll(1);
+        startAll(2);
         nodes.get(1).close();
         Files.delete(directory.resolve("n1/elections.journal"));
 

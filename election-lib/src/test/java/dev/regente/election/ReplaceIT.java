@@ -225,7 +225,7 @@ class ReplaceIT {
         Election first;
         try (CapturedLog log = new CapturedLog(ElectionDriver.class, "LOG")) {
             first = start(1);
-            await(() -> log.has("run 'regente node replace' on this directory again"), () -> log.lines);
+            await(() -> log.has("stop this node and run 'regente node replace --cluster "), () -> log.lines);
         }
         await(() -> Health.whyNotReady(second).orElse("").contains("it is ignored by node 1"), second::explain);
         await(() -> third.members().list().toString().contains("but is ignored by node 1"), third::explain);

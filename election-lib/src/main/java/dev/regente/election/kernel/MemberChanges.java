@@ -32,4 +32,13 @@ public interface MemberChanges {
     default String whyNotYet(Roster next) {
         return "";
     }
+
+    /**
+     * Returns a message for an operator that says why this node's kernel takes no part until an operator acts, or an
+     * empty string if it does, or will by itself. A command that adds this node then ends with that message, instead of
+     * waiting for ever.
+     */
+    default String whyNoPart() {
+        return "";
+    }
 }

@@ -64,6 +64,8 @@ public sealed interface MemberAnswer {
          * outdated.
          */
         static final String STALE = "answers, but its disk is stale";
+        /** The beginning of the state of a node that needs an operator before it can vote. Its reason follows. */
+        static final String NO_PART = "answers, but takes no part: ";
         /** The beginning of the state of a node whose data directory other voters ignore. */
         static final String IGNORED = "answers, but is ignored by ";
 

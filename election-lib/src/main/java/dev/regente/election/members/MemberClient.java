@@ -2,6 +2,7 @@ package dev.regente.election.members;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.NanoClock;
 import dev.regente.election.members.MemberAnswer.Done;
 import dev.regente.election.members.MemberAnswer.ListedMember;
 import dev.regente.election.members.MemberAnswer.Listing;
@@ -34,9 +35,10 @@ import org.jspecify.annotations.Nullable;
 public final class MemberClient {
     /** Part of each advice to give up one of two clusters. */
     public static final String CHECK_DATA =
-            "Before you give up a data directory, see which side has the data. For a stopped"
-                    + " sales server, 'regente server verify --file DIR/sales.db' counts the sales, and \"Bring sales back\" in the"
-                    + " manual copies them. The library itself stores only votes there";
+            "Before you give up a data directory, see \"Which side has the data\" in docs/library/recovery.md";
+
+    /** A report of progress in which only numbers have changed is repeated no more often than this. */
+    private static final long REPORT_NANOS = 5_000_000_000L;
 
     private static final long PAUSE_NANOS = 100_000_000;
 
@@ -177,6 +179,7 @@ public final class MemberClient {
      */
     public MemberAnswer change(MemberRequest.Change request, Consumer<String> progress) throws InterruptedException {
         String lastReported = "";
+        long reportedNanos = 0;
         boolean knowsLeader = false;
         while (true) {
             MemberAnswer found = knowsLeader ? null : listMembers();
@@ -184,12 +187,10 @@ public final class MemberClient {
                 return found;
             }
             NodeId leader = lastLeader;
-            if (request instanceof MemberRequest.Add add && !add.force() && isNewNodeUnableToVote(add, leader)) {
-                return new Refused(
-                        add.id() + " runs as a cluster of its own, or its disk is stale, so it would never vote:"
-                                + " stop it. " + CHECK_DATA
-                                + ". Then move the directory away, and start the node with --peers listing"
-                                + " the members, and itself as /observer. If it is a voter already, run 'regente node replace' there");
+            Optional<String> obstacle =
+                    request instanceof MemberRequest.Add add ? findReasonToNeverVote(add, leader) : Optional.empty();
+            if (obstacle.isPresent()) {
+                return new Refused(obstacle.get());
             }
             MemberAnswer answer = leader == null ? explainMissingLeader(found) : sendToLeader(leader, request);
             if (answer instanceof Refused refused && refused.reason().startsWith(Refused.NO_SUCCESSOR)) {
@@ -200,38 +201,54 @@ public final class MemberClient {
             }
             knowsLeader = lastLeader != null && answer instanceof Wait && !answer.equals(Wait.NO_LEADER);
             if (answer instanceof Wait wait && !wait.reason().equals(lastReported)) {
-                lastReported = wait.reason();
-                progress.accept(lastReported);
+                boolean isNewStep = !removeNumbers(wait.reason()).equals(removeNumbers(lastReported));
+                if (isNewStep || NanoClock.nanos() - reportedNanos >= REPORT_NANOS) {
+                    lastReported = wait.reason();
+                    reportedNanos = NanoClock.nanos();
+                    progress.accept(lastReported);
+                }
             }
             pause(PAUSE_NANOS);
         }
     }
 
+    private static String removeNumbers(String text) {
+        return text.replaceAll("\\b[0-9]+\\b", "");
+    }
+
     /**
-     * Asks the node that is to be added for its member list, and returns whether that node could never vote in this
-     * cluster. It could never vote if its data directory is outdated, or if it is the only voter of a cluster of its
-     * own, because its directory then becomes outdated when it meets this cluster (rule R15). The leader cannot detect
-     * either case, and would count on the new node's vote.
+     * Asks the node that is to be added for its member list, and returns why that node could never vote in this
+     * cluster. It may say so itself. Or it is the only voter of a cluster of its own, so that its directory becomes
+     * outdated when it meets this cluster (rule R15). The leader cannot detect either case, and would count on the new
+     * node's vote.
      *
-     * <p>Returns false if the node does not answer, because it may start later or be behind a firewall.
+     * <p>Returns empty if the node does not answer, because it may start later or be behind a firewall.
      */
-    private boolean isNewNodeUnableToVote(MemberRequest.Add add, @Nullable NodeId leader) throws InterruptedException {
-        if (leader == null || leader.equals(add.id())) {
-            return false;
+    private Optional<String> findReasonToNeverVote(MemberRequest.Add add, @Nullable NodeId leader)
+            throws InterruptedException {
+        List<ListedMember> members = leader == null || leader.equals(add.id()) ? List.of() : askNewNode(add);
+        List<NodeId> voters = members.stream()
+                .filter(each -> each.role() != Roster.Role.OBSERVER)
+                .map(ListedMember::id)
+                .toList();
+        boolean isStale = members.stream().anyMatch(each -> each.state().equals(ListedMember.STALE));
+        if (!add.force() && (isStale || voters.equals(List.of(add.id())))) {
+            return Optional.of(add.id() + " runs as a cluster of its own, or its disk is stale, so it would never vote:"
+                    + " stop it. " + CHECK_DATA + ". Then move the directory away, start the node with --peers listing"
+                    + " the members and itself, and follow its log");
         }
+        return members.stream()
+                .filter(each -> each.state().startsWith(ListedMember.NO_PART))
+                .map(each -> add.id() + " " + each.state())
+                .findFirst();
+    }
+
+    private List<ListedMember> askNewNode(MemberRequest.Add add) throws InterruptedException {
         try {
             String text = transport.sendRequest(add.id(), add.address(), MemberCodec.encode(new MemberRequest.Show()));
-            if (!(MemberCodec.decodeAnswer(text) instanceof Listing listing)) {
-                return false;
-            }
-            List<NodeId> voters = listing.members().stream()
-                    .filter(each -> each.role() != Roster.Role.OBSERVER)
-                    .map(ListedMember::id)
-                    .toList();
-            return voters.equals(List.of(add.id()))
-                    || listing.members().stream().anyMatch(each -> each.state().equals(ListedMember.STALE));
+            return MemberCodec.decodeAnswer(text) instanceof Listing listing ? listing.members() : List.of();
         } catch (MeshException | IllegalArgumentException e) {
-            return false;
+            return List.of();
         }
     }
 

@@ -1,16 +1,47 @@
 package dev.regente.election.members;
 
 import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.founding.FoundingKernel;
 import dev.regente.election.founding.FoundingRecord;
+import dev.regente.election.founding.Voters;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.storage.Journal;
+import dev.regente.election.storage.RecordStore;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /** The records of a {@link StoppedNode}, and what follows from them. */
 public record StoredVotes(NodeId id, FoundingRecord founding, List<TermRecord> elections) {
+
+    /**
+     * Reads the voters of a single election from a directory in which other files may be damaged. Returns empty if the
+     * directory does not tell. The node must not be running in this process.
+     */
+    public static Optional<Voters> readVoters(Path data) {
+        try {
+            List<Value> votes =
+                    RecordStore.readWithoutLocking(data.resolve(TermRecord.SINGLE_ELECTION_FILE + ".record"));
+            if (votes.isEmpty()) {
+                return Optional.empty();
+            }
+            Configuration changed = TermRecord.fromValue(votes.get(0)).configuration();
+            if (changed != null) {
+                return Optional.of(new Voters(changed.members()));
+            }
+            return Journal.read(data.resolve(FoundingKernel.STORE + ".journal")).stream()
+                    .reduce((earlier, later) -> later)
+                    .map(record -> FoundingRecord.fromValue(record).voters())
+                    .filter(voters -> !voters.isUnknown());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
 
     /**
      * Returns whether the directory has voted, or has observed a cluster. A voter that was wiped learns the members from any

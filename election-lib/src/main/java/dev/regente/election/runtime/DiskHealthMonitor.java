@@ -91,7 +91,7 @@ final class DiskHealthMonitor {
             return "its data directory was deleted, moved or overwritten while it ran (" + deleted.get()
                     + " is gone). Do not just restart it: with an empty directory it could issue the same "
                     + "fencing token twice. Stop it, then put"
-                    + " the directory back or replace the node, as after a lost disk";
+                    + " the directory back. If you cannot, see \"A lost disk\" in docs/library/operations.md";
         }
         if (!problem.isEmpty() && disk.hasFailed()) {
             return "a write to its data directory hung and then failed: fix the disk, and restart the node";

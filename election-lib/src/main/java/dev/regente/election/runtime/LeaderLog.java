@@ -89,7 +89,6 @@ final class LeaderLog {
     }
 
     private final NodeId self;
-    private final boolean isListedAsVoter;
     private Roster roster;
     /** Whether this node is not a member of the cluster, because it was removed or has not been added yet. */
     private boolean isOutside;
@@ -169,7 +168,6 @@ final class LeaderLog {
             Consumer<String> info,
             Consumer<String> warn) {
         this.self = self;
-        this.isListedAsVoter = roster.votes(self);
         this.roster = roster;
         this.driftPpm = driftPpm;
         this.view = view;
@@ -190,11 +188,7 @@ final class LeaderLog {
     /** Switches to a new list of members. {@code isMember} says whether this node is one of them. */
     void changeMembers(Roster members, boolean isMember) {
         isOutside = !isMember;
-        // A node that waits to be added has said so already, and an observer logs the command that adds it.
-        if (isOutside && isListedAsVoter && view.nonVotingReason() == null) {
-            warn.accept(" is not a member of the cluster, whose voters are " + LogPhrases.formatNodes(members.voters())
-                    + ". Add it with 'regente node add', or stop it.");
-        } else if (!members.voters().equals(roster.voters())) {
+        if (!members.voters().equals(roster.voters())) {
             info.accept(": the voters are now " + LogPhrases.formatNodes(members.voters()) + ".");
         }
         roster = members;
@@ -282,11 +276,10 @@ final class LeaderLog {
                     election,
                     "token " + it.token());
         } else if (notice instanceof ElectionNotice.DiskReturned it) {
-            warn.accept(": the data directory of " + LogPhrases.formatNode(it.peer())
-                    + " may have been restored from an older copy."
-                    + " That node cannot vote" + formatElectionNames(List.of(election))
-                    + " until it has heard from all other"
-                    + " voters, so make sure that they are running.");
+            // A planned move looks the same. That node warns if it has to wait for long.
+            info.accept(": the data directory of " + LogPhrases.formatNode(it.peer())
+                    + " may have been restored from an older copy. That node votes again"
+                    + formatElectionNames(List.of(election)) + " once it has heard from all other voters.");
         } else if (notice instanceof ElectionNotice.LeaderChanged it && it.leader() == null) {
             leaderlessSince.putIfAbsent(election, now);
             leaderLostNanos = now;
@@ -415,7 +408,7 @@ final class LeaderLog {
         // Give the next two warnings only while every election has a leader. Otherwise the line about the missing
         // leader already names these problems.
         boolean hasLeaders = leaderlessSince.isEmpty();
-        if (voteReminder.updateAndCheckDue(hasLeaders && nonVotingReason != null, now)) {
+        if (voteReminder.updateAndCheckDue(hasLeaders && nonVotingReason != null && roster.votes(self), now)) {
             warn.accept(" cannot vote, so the cluster tolerates one failure fewer: " + nonVotingReason + ".");
         }
         peerReminders.forEach((peer, reminder) -> {

@@ -102,10 +102,9 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
     }
 
     private static StorageException createDamagedException(Path file) {
-        return new StorageException(
-                file + " is damaged: restore it from a copy (an older copy will do unless a .record or .journal file"
-                        + " was added since),"
-                        + " or move the directory away and replace the node");
+        return StorageException.ofDamage(
+                file + " is damaged",
+                "If you have a copy since which no .record or .journal file was added, restore it");
     }
 
     /** Replaces the file atomically. The new content is durable when this method returns. */

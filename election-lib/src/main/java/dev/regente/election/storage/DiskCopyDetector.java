@@ -90,10 +90,10 @@ final class DiskCopyDetector {
             }
             long copy = new SecureRandom().nextLong() >>> 1 | 1;
             replaceMarkers(files, copy);
-            LOG.warn(
+            // A planned move looks the same. The node warns if it has to wait for long.
+            LOG.info(
                     "The data directory {} was replaced by a copy ({}), so this node's latest votes may be missing."
-                            + " The node will not vote until it has heard from all other voters; make sure that they"
-                            + " are all running{}",
+                            + " The node votes again once it has heard from all other voters{}",
                     directory,
                     files.size() > 1
                             ? "another data directory was copied over it"

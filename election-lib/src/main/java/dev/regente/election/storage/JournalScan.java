@@ -153,8 +153,8 @@ final class JournalScan {
     }
 
     private StorageException createDamagedException(long offset, String what) {
-        return new StorageException(file + " is damaged at offset " + offset + ": " + what
-                + ". Nothing was changed. Move the node's data directory away and replace the node,"
-                + " or repair the file if you have an exact copy of its latest content");
+        return StorageException.ofDamage(
+                file + " is damaged at offset " + offset + ": " + what + ". Nothing was changed",
+                "If you have an exact copy of its latest content, restore it");
     }
 }

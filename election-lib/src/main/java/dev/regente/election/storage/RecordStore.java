@@ -80,9 +80,10 @@ public final class RecordStore extends StoreFile {
         Slot first = readSlot(0);
         Slot second = readSlot(1);
         if (first == null && second == null) {
-            throw new StorageException("both slots of " + file + " are damaged (the file keeps two copies of its"
-                    + " record): this node cannot know how it voted."
-                    + " Do not restore an older copy; move the directory away and replace the node");
+            throw StorageException.ofDamage(
+                    "both slots of " + file + " are damaged (the file keeps two copies of its record): this node cannot"
+                            + " know how it voted. Do not restore an older copy",
+                    "");
         }
         newestSlot = second == null || (first != null && first.sequence() > second.sequence()) ? 0 : 1;
         if (first == null || second == null) {

@@ -3,7 +3,6 @@ package dev.regente.election.tcp;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LogPhrases;
-import dev.regente.election.loop.ReplacementAdvice;
 import dev.regente.election.wire.ControlFrames;
 import dev.regente.election.wire.FrameFormat;
 import dev.regente.election.wire.Hello;
@@ -18,6 +17,7 @@ import java.util.Set;
  */
 final class HandshakeHandler {
     private static final Log LOG = Log.of(Mesh.class);
+    private static final int TICKS_FOR_REPLACEMENT = 10;
 
     private final Mesh mesh;
     private final PeerList peers;
@@ -85,16 +85,20 @@ final class HandshakeHandler {
         }
         link.markEstablished();
         peer.onConnected(link);
-        if (mesh.compareDataDirectory(hello) == Mesh.Disk.UNKNOWN) {
-            String warning = "the data directory of " + LogPhrases.formatNode(peer.id)
-                    + " was wiped or replaced, so this node ignores its votes. If that node reports that it cannot"
-                    + " vote, restore the old directory, or run 'regente node replace' there. If its directory has"
-                    + " not changed, the two nodes belong to different clusters";
+        mesh.listener.onLinkUp(peer.id, hello.profile());
+    }
+
+    /** Warns if a connected peer keeps an unknown directory for longer than a replacement takes. Called at each tick. */
+    void warnOfUnknownDirectory(Peer peer) {
+        boolean isUnknown = mesh.compareDataDirectory(peer.link.hello()) == Mesh.Disk.UNKNOWN;
+        peer.unknownTicks = isUnknown ? peer.unknownTicks + 1 : 0;
+        if (peer.unknownTicks == TICKS_FOR_REPLACEMENT) {
             mesh.warnings.warn(
                     peer.id,
-                    hello.facts().containsKey("elections") ? ReplacementAdvice.forNamedElections(warning) : warning);
+                    "the data directory of " + LogPhrases.formatNode(peer.id)
+                            + " was wiped or replaced, so this node ignores its votes. Follow the log of that node."
+                            + " If its directory has not changed, the two nodes belong to different clusters");
         }
-        mesh.listener.onLinkUp(peer.id, hello.profile());
     }
 
     /**
@@ -157,11 +161,11 @@ final class HandshakeHandler {
             warnOfRefusal(link, peer == null ? null : claimed, reason);
         }
         if (peer != null && peer.link == null) {
-            peer.problem = "refused: " + reason;
+            peer.problem = Mesh.REFUSED + reason;
         }
         link.send(FrameFormat.CONTROL, ControlFrames.encodeRefusal(reason));
         if (link.isOutgoing()) {
-            mesh.endConnectionAttempt(link, "refused: " + reason);
+            mesh.endConnectionAttempt(link, Mesh.REFUSED + reason);
         }
         link.closeGracefully();
     }
@@ -190,7 +194,7 @@ final class HandshakeHandler {
         // Believe a report of a clone only on an authenticated connection, because anybody can send a refusal before
         // the authentication.
         boolean isAuthenticated = link.state() == Link.State.GREETING || link.state() == Link.State.UP;
-        mesh.closeLink(link, "it refused: " + NetworkWarningLog.toPrintable(reason));
+        mesh.closeLink(link, "it " + Mesh.REFUSED + NetworkWarningLog.toPrintable(reason));
         if (peer != null && isAuthenticated && reason.equals(formatCloneRefusal(mesh.config.self()))) {
             mesh.listener.onCloneDetected(peer.id);
         }

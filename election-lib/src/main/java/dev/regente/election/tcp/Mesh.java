@@ -3,6 +3,7 @@ package dev.regente.election.tcp;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.EventLoop;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.security.CertificateExpiry;
 import dev.regente.election.security.CredentialException;
@@ -110,6 +111,9 @@ public final class Mesh {
     final GreetingPolicy greeting;
     final NetworkWarningLog warnings;
     final CredentialReloader keyring;
+    private static final Log LOG = Log.of(Mesh.class);
+    static final String REFUSED = "refused: ";
+
     final HandshakeHandler handshakes;
     private final PeerDialler dialler;
     private final ConnectionAcceptor acceptor;
@@ -210,6 +214,7 @@ public final class Mesh {
         listener.tick();
         for (Peer peer : peers.all()) {
             if (peer.link != null) {
+                handshakes.warnOfUnknownDirectory(peer);
                 peer.link.tick(MAX_SILENT_TICKS, config.times().answerNanos());
             }
         }
@@ -395,6 +400,11 @@ public final class Mesh {
         return states;
     }
 
+    /** Returns whether a text of {@link #describeLinks} says that one side has refused the other. */
+    public static boolean isRefusal(String link) {
+        return link.contains(REFUSED);
+    }
+
     private String describeLink(Peer peer) {
         if (peer.link == null) {
             return peer.problem;
@@ -504,6 +514,9 @@ public final class Mesh {
 
     void closeLink(Link link, String reason) {
         boolean wasUp = link.state() == Link.State.UP;
+        if (link.inquiry == null && (wasUp || link.state() == Link.State.GREETING)) {
+            LOG.debug("{}: closing a connection with {}: {}", config.self(), link.peer(), reason);
+        }
         link.close();
         links.remove(link);
         endConnectionAttempt(link, reason);

@@ -182,7 +182,7 @@ class LeaderLogTest {
     }
 
     @Test
-    void removedNodeSaysSoOnceAndMissesNoLeader() {
+    void removedNodeMissesNoLeader() {
         log.onElectionOpened("", now);
         Roster others = new Roster(List.of(
                 new Roster.Member(N2, Roster.Role.VOTER, 0),
@@ -192,9 +192,7 @@ class LeaderLogTest {
         log.changeMembers(others, true);
         log.changeMembers(others, false);
         advanceSeconds(100);
-        assertLogged(
-                "INFO Node 1: the voters are now nodes 2 and 3.",
-                "WARN Node 1 is not a member of the cluster, whose voters are nodes 2 and 3. Add it with 'regente node add', or stop it.");
+        assertLogged("INFO Node 1: the voters are now nodes 2 and 3.");
     }
 
     @Test
@@ -380,13 +378,13 @@ class LeaderLogTest {
     }
 
     @Test
-    void restoredDirectoryOfAPeerIsAWarning() {
+    void restoredDirectoryOfAPeerIsNoWarningBecauseAMoveLooksTheSame() {
         publish("", new ElectionNotice.DiskReturned(N2));
         log.flush();
         assertThat(lines)
                 .singleElement()
                 .asString()
-                .startsWith("WARN Node 1: the data directory of node 2 may have been restored");
+                .startsWith("INFO Node 1: the data directory of node 2 may have been restored");
     }
 
     @Test

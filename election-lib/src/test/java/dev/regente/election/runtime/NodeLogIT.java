@@ -107,8 +107,6 @@ class NodeLogIT {
         start();
         n1.run(() -> n1.node.changeMembers(Roster.of(3), Map.of(), true));
         awaitLine("the voters are now nodes 1, 2 and 3");
-        n1.run(() -> n1.node.changeMembers(Roster.of(3), Map.of(), false));
-        awaitLine("warn: Node 1 is not a member");
     }
 
     @Test

@@ -125,7 +125,7 @@ class JournalTest {
                     .as("byte %d flipped", offset)
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining(file + " is damaged at offset " + batchStart)
-                    .hasMessageContaining("replace the node");
+                    .hasMessageContaining("Nothing was changed");
             assertThat(Files.readAllBytes(file)).isEqualTo(bytes);
         }
     }

@@ -88,9 +88,9 @@ class GreetingPolicyTest {
         Map<String, String> tokens = new TreeMap<>(factsWith("safety", "tokens"));
         tokens.remove("lease");
         assertThat(refusal(tokens))
-                .isEqualTo("all nodes must use the same settings: lease is not set on node 2, but 500 ms on node 1;"
-                        + " safety is tokens on node 2, but leased on node 1. Safety and algorithm cannot change node by node: stop all"
-                        + " nodes, and then start them with the same settings");
+                .isEqualTo(
+                        "all nodes must use the same settings: lease is not set on node 2, but 500 ms on node 1;"
+                                + " safety is tokens on node 2, but leased on node 1. Correct the node that has the wrong --safety or --algorithm. Only if you want to change them for the whole cluster, stop all nodes first");
         assertThat(refusal(factsWith("new in 2.0", "yes")))
                 .isEqualTo("all nodes must use the same settings: new in 2.0 is yes on node 2, but not set on node 1");
     }

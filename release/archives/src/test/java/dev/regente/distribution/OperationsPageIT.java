@@ -206,7 +206,7 @@ class OperationsPageIT {
     }
 
     private void replaceDisk(int id) {
-        assertThat(nodes.get(id).run(page.block("A machine is lost for good", 1, "N=" + id)))
+        assertThat(nodes.get(id).run(page.block("A machine is lost for good", 1)))
                 .contains("done: this disk has replaced the lost one");
     }
 

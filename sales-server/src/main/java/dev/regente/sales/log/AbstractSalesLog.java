@@ -281,7 +281,8 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     private Optional<String> describeIfNotMember() {
         return currentMembers().keySet().stream().anyMatch(member -> member.id().equals(self))
                 ? Optional.empty()
-                : Optional.of("it is not a member of the cluster; add it with regente server add, or stop it");
+                : Optional.of(
+                        "it is not a member of the cluster: it was removed, or has not been added yet. Its log says what to do");
     }
 
     private Map<Roster.Member, String> currentMembers() {

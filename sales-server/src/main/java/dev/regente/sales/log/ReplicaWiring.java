@@ -57,6 +57,14 @@ public final class ReplicaWiring {
                     public String whyNotYet(Roster next) {
                         return replica.findMembershipChangeBlocker(next);
                     }
+
+                    @Override
+                    public String whyNoPart() {
+                        return replica.hasConflict()
+                                ? "it has acknowledged log entries that the other nodes lack. Keep its data directory,"
+                                        + " and see \"Bring sales back\" in docs/sales/operations.md"
+                                : "";
+                    }
                 });
     }
 

@@ -35,13 +35,25 @@ final class BackupCommand extends DataFileCommand {
                     + " acknowledged. The data directory is not changed.")
     private boolean includesLog;
 
+    @Option(
+            names = "--from",
+            paramLabel = "BACKUP",
+            description =
+                    "With --include-log, if the node's sales.db is damaged: add the log to this earlier backup instead.")
+    private Path earlier;
+
     @Override
     public Integer call() {
-        Path file = data.resolve("sales.db");
+        if (earlier != null && !includesLog) {
+            return reportUsageError("--from can be used only with --include-log");
+        }
+        Path file = earlier == null ? data.resolve("sales.db") : earlier;
         Optional<String> unreadable = findUnreadableReason(file);
         if (unreadable.isPresent()) {
             return reportUsageError(unreadable.get()
-                    + ". --data must be a node's data directory, and you must run this command as the node's user");
+                    + (earlier == null
+                            ? ". --data must be a node's data directory, and you must run this command as the node's user"
+                            : ""));
         }
         if (Files.exists(target)) {
             return reportUsageError(target + " already exists; choose another file");
@@ -52,7 +64,7 @@ final class BackupCommand extends DataFileCommand {
         try {
             BackupMembership members = BackupMembership.readForBackup(data);
             Position end = includesLog
-                    ? UnappliedEntries.createCopyWithLog(data, unfinished)
+                    ? UnappliedEntries.createCopyWithLog(data, Optional.ofNullable(earlier), unfinished)
                     : DatabaseCopier.createCopy(file, unfinished);
             warnOfEntriesOnlyInLog(file, end);
             if (end.index() == 0) {

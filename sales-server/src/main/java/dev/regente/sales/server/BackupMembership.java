@@ -131,9 +131,8 @@ record BackupMembership(String peers, Set<Integer> removed) {
                                 each -> each.startsWith(options.self().number() + "=") && !each.contains("/observer"));
         return isObserverByMistake
                 ? Optional.of("--peers lists this node as an observer, but it was a voter at the time of"
-                        + " the backup. Start all nodes with --peers " + peers + ", or run: regente server add "
-                        + options.self().number() + "="
-                        + options.addresses().get(options.self()))
+                        + " the backup. Start all nodes with --peers " + peers
+                        + ", or see \"Add a machine\" in docs/sales/operations.md")
                 : Optional.empty();
     }
 }

@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
             "",
             "To list or change the members of a running cluster: regente server members --help (also"
                     + " add, remove, move)",
+            "After the loss of a server's disk: regente server replace --help",
             "Exit codes: 1 the node failed or cannot start at the moment, and a restart may help;",
             "2 the node cannot start until the command line, the configuration or the data is corrected;",
             "130 or 143 when stopped by Ctrl-C or a signal.",

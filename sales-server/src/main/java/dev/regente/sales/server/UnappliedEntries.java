@@ -1,6 +1,7 @@
 package dev.regente.sales.server;
 
 import dev.regente.election.Attachment;
+import dev.regente.election.files.ShellWords;
 import dev.regente.election.kernel.InvariantBroken;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
@@ -34,22 +35,30 @@ final class UnappliedEntries {
                     ? Optional.empty()
                     : Optional.of("this file lacks " + count + (count == 1 ? " entry" : " entries")
                             + " of the node's log, which may hold acknowledged sales. For a complete copy, run: regente"
-                            + " server backup --data " + data + " --to FILE --include-log");
+                            + " server backup --data " + ShellWords.quote(data) + " --to FILE --include-log");
         } catch (IOException e) {
             return Optional.of("this file may lack sales that are only in the node's log, which cannot be read: "
                     + DatabaseException.describeReason(e));
         }
     }
 
-    /** Writes a copy of a node's database with its whole log applied, and returns the copy's position. */
-    static Position createCopyWithLog(Path data, Path target) {
+    /**
+     * Writes a copy of a node's database with its whole log applied, and returns the copy's position.
+     *
+     * @param backup a backup that takes the place of the node's database
+     */
+    static Position createCopyWithLog(Path data, Optional<Path> backup, Path target) {
         try {
             // The log is read first, because a running node may compact it beyond an earlier copy of the database.
             ReplicaLog log = readLog(data);
             Path scratch = Files.createTempDirectory(target.toAbsolutePath().getParent(), "unfinished-backup-");
             Path copy = scratch.resolve("sales.db");
             try {
-                copyDatabase(data, copy);
+                if (backup.isPresent()) {
+                    copyBackup(backup.get(), log, copy);
+                } else {
+                    copyDatabase(data, copy);
+                }
                 apply(log, copy);
                 return DatabaseCopier.createCopy(copy, target);
             } finally {
@@ -61,6 +70,19 @@ final class UnappliedEntries {
         } catch (IOException e) {
             throw new DatabaseException(
                     "cannot copy " + data + " with its log to " + target + ": " + DatabaseException.describeReason(e));
+        }
+    }
+
+    private static void copyBackup(Path backup, ReplicaLog log, Path copy) throws IOException {
+        List<String> faults = DatabaseCopier.findIntegrityProblems(backup);
+        if (!faults.isEmpty()) {
+            throw new IOException(backup + " failed verification: " + faults.get(0));
+        }
+        Position end = DatabaseCopier.createCopy(backup, copy);
+        if (end.index() < log.base().index() || !log.containsOrHasCompacted(end)) {
+            throw new IOException("the log does not continue " + backup + ", which ends at entry " + end.index()
+                    + ". Use a newer backup of this cluster. If there is none, restore that backup itself; the sales"
+                    + " since then will be missing, so keep the data directory");
         }
     }
 
@@ -86,7 +108,7 @@ final class UnappliedEntries {
         Position applied = DatabaseCopier.assignToNode(copy, OWNER);
         if (applied.index() < log.base().index()) {
             throw new IOException("the database ends at entry " + applied.index() + ", but the log begins after entry "
-                    + log.base().index() + ". Use another node, or leave out --include-log");
+                    + log.base().index() + ". Use another node, or name a newer backup with --from");
         }
         try (SalesDatabase database = SalesDatabase.open(copy, OWNER)) {
             database.apply(LongStream.rangeClosed(applied.index() + 1, applied.index() + countAfter(applied, log))

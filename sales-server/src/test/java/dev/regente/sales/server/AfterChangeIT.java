@@ -8,6 +8,7 @@ import dev.regente.election.Election;
 import dev.regente.election.Members;
 import dev.regente.election.VotingState;
 import dev.regente.sales.log.ReplicatedLog;
+import dev.regente.sales.replica.ReplicaConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +98,7 @@ class AfterChangeIT {
                 "it votes, or waits for a third voter",
                 () -> !election.votingState().isImpaired()
                         || election.votingState().description().contains("only two voters"));
-        assertThat(election.votingState().description()).contains(forWhom, "'regente node replace --force'");
+        assertThat(election.votingState().description()).contains(forWhom, " replace --force --cluster test ");
     }
 
     private void stop(int... ids) {
@@ -115,6 +116,38 @@ class AfterChangeIT {
     private static void run(Object... words) {
         String[] arguments = Stream.of(words).map(Object::toString).toArray(String[]::new);
         assertThat(new CommandLine(new ServerCommand()).execute(arguments)).isZero();
+    }
+
+    /** Node 2 was removed with a sale that node 1 has lost by a restore. */
+    @Test
+    void addEndsWithTheReasonOfANodeThatTakesNoPart() throws Exception {
+        cluster.start(1, peers(1));
+        cluster.record("before");
+        cluster.start(2, peers(1, -2));
+        add(1, 2);
+        awaitSales(1, 2);
+        stop(1);
+        Path copy = copyData(1);
+        cluster.start(1, peers(1));
+        cluster.record("only-on-node-2");
+        awaitSales(2, 2);
+        cluster.node(1).election().members().remove(2, step -> {});
+        await("node 2 knows", () -> cluster.node(2).log().status().trouble().isPresent());
+        stop(1);
+        replaceData(1, copy);
+        try (Election forced = cluster.startReplacement(1, peers(1), true)) {
+            await("forced", () -> forced.votingState().kind() == VotingState.Kind.VOTING);
+        }
+        cluster.start(1, peers(1));
+        // So many that node 2 must catch up before it gets a vote.
+        for (int i = 0; i <= ReplicaConfig.DEFAULTS.limits().entries() + 5; i++) {
+            cluster.record("later-" + i);
+        }
+
+        assertThatThrownBy(() -> add(1, 2))
+                .hasMessageContainingAll("n2", "has acknowledged log entries that the other nodes lack");
+        cluster.record("the-shop-goes-on");
+        awaitSales(2, 2);
     }
 
     /** The old copy lists node 2, so its coordinator sends its own entries there, under a higher term. */

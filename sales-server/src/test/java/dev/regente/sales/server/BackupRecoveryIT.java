@@ -179,7 +179,7 @@ class BackupRecoveryIT {
         await("node 3 says why it is not ready", () -> {
             TestCluster.Answer answer = TestCluster.ask(cluster.uri(3, "/health/ready"), "GET", null, "");
             assertThat(answer.status()).isEqualTo(503);
-            return answer.body().path("detail").asText().matches(".*restored from a backup.*node replace.*");
+            return answer.body().path("detail").asText().matches(".*restored from a backup.*To restore.*");
         });
     }
 }

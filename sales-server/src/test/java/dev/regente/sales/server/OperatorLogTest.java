@@ -6,7 +6,9 @@ import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,8 +20,40 @@ class OperatorLogTest {
     private static final NodeId N3 = NodeId.of(3);
 
     private final List<String> lines = new ArrayList<>();
-    private final OperatorLog log =
-            new OperatorLog(N1, Duration.ofSeconds(1), (level, line) -> lines.add(level + " " + line), () -> {});
+    private final Set<NodeId> members = new HashSet<>(Set.of(N1, N2, N3));
+    private long nanos;
+    private final OperatorLog log = new OperatorLog(
+            N1,
+            Duration.ofSeconds(1),
+            (level, line) -> lines.add(level + " " + line),
+            () -> {},
+            members::contains,
+            () -> nanos);
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            nanos += 1_000_000_000L;
+            log.warnOfLastingProblems();
+        }
+    }
+
+    /** Closes the connection, and waits for longer than a reconnection takes. */
+    private void lose(NodeId peer) {
+        log.onLinkChanged(peer, false);
+        pass(5);
+        lines.remove("INFO The connection to node " + peer.number() + " has closed.");
+    }
+
+    private List<String> listWarnings() {
+        return lines.stream().filter(line -> line.startsWith("WARN")).toList();
+    }
+
+    private void reconnect(NodeId peer, long process) {
+        log.onLinkChanged(peer, false);
+        pass(1);
+        log.onLinkChanged(peer, true);
+        log.onPeerReported(peer, process, "");
+    }
 
     private void on(ElectionEvent.Kind kind, NodeId node, long term, String reason) {
         log.logEvent(new ElectionEvent(kind, node, term, false, reason, null, 0, 0));
@@ -30,7 +64,7 @@ class OperatorLogTest {
         on(ElectionEvent.Kind.LEADER, N3, 1, "heard");
         on(ElectionEvent.Kind.SUSPECT, N3, 0, "connection-closed");
         on(ElectionEvent.Kind.LEADER, null, 0, "connection-closed");
-        log.onLinkChanged(N3, false);
+        lose(N3);
         on(ElectionEvent.Kind.LEADER, N2, 2, "heard");
         log.onLinkChanged(N3, true);
         assertThat(lines)
@@ -73,10 +107,10 @@ class OperatorLogTest {
     @Test
     void returningNodeIsLoggedAsRestartedOrPaused() {
         log.onPeerReported(N2, 7, "");
-        log.onLinkChanged(N2, false);
+        lose(N2);
         log.onPeerReported(N2, 7, "");
         log.onPeerReported(N2, 7, "its disk is full");
-        log.onLinkChanged(N2, false);
+        lose(N2);
         log.onPeerReported(N2, 8, "");
         assertThat(lines)
                 .containsExactly(
@@ -118,7 +152,7 @@ class OperatorLogTest {
         on(ElectionEvent.Kind.LEADER, null, 0, "connection-closed");
         log.onLinkChanged(N3, false);
         log.onPeerReported(N3, 8, "");
-        log.onLinkChanged(N3, false);
+        lose(N3);
         assertThat(lines)
                 .containsExactly(
                         "INFO Node 3 is now the coordinator (term 1).",
@@ -128,6 +162,49 @@ class OperatorLogTest {
                         "INFO Node 3 has restarted.",
                         "INFO Node 3 is healthy.",
                         "WARN Lost the connection to node 3. Check that it is running and reachable.");
+    }
+
+    @Test
+    void reconnectionIsNoWarningUnlessItRepeats() {
+        log.onPeerReported(N2, 7, "");
+        for (int i = 0; i < 3; i++) {
+            reconnect(N2, 7);
+            pass(10);
+        }
+        assertThat(listWarnings()).isEmpty();
+        reconnect(N2, 7);
+        assertThat(listWarnings()).singleElement().asString().contains("Lost the connection to node 2");
+    }
+
+    @Test
+    void crashIsAWarningEvenIfTheNodeIsBackAtOnce() {
+        log.onPeerReported(N2, 7, "");
+        reconnect(N2, 8);
+        assertThat(listWarnings()).singleElement().asString().contains("Lost the connection to node 2");
+    }
+
+    @Test
+    void nodesThatAreNoMembersOweEachOtherNoAnswer() {
+        members.remove(N2);
+        lose(N2);
+        members.remove(N1);
+        on(ElectionEvent.Kind.LEADER, N3, 1, "heard");
+        on(ElectionEvent.Kind.SUSPECT, N3, 0, "silent");
+        on(ElectionEvent.Kind.LEADER, null, 0, "silent");
+        lose(N3);
+        assertThat(listWarnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"learner", "returned-from-copy"})
+    void waitForAllVotersIsAWarningOnlyAfterAMinute(String reason) {
+        log.onLinkChanged(N2, true);
+        log.onEligibilityChanged(false, reason);
+        log.onPeerReported(N2, 7, log.ineligibleReason());
+        pass(59);
+        assertThat(listWarnings()).isEmpty();
+        pass(600);
+        assertThat(listWarnings()).hasSize(2).allMatch(line -> line.contains(log.ineligibleReason()));
     }
 
     @Test
