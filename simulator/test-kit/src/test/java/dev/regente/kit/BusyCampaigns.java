@@ -10,6 +10,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.scenario.Scenario;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.Set;
 /**
  * Recognises a known defect of {@code docs/limits.md}: a voter is removed during a campaign, and the candidate's timer then fires
  * without a delay. Simulated events take no time, so the run would stop at its limit of events. This checker pauses the candidate
- * instead, and all other checks judge the run to its end.
+ * instead, and all other checks judge the run to its end. A campaign that stays busy beyond its deadline is another defect.
  */
 final class BusyCampaigns implements Checker {
     static final String DEFECT = Excuses.KNOWN_DEFECT + "a campaign stays busy after the removal of a voter";
@@ -29,6 +30,12 @@ final class BusyCampaigns implements Checker {
 
     private final Map<NodeId, Campaign> campaigns = new HashMap<>();
     private int firingsInARow;
+    private long pausesLeft;
+
+    BusyCampaigns(Scenario.Cluster cluster) {
+        // A campaign ends at the latest four timeouts after a barrier of one lease. The fifth allows for clock drift.
+        pausesLeft = (cluster.leaseNanos() + 5 * cluster.timeoutNanos()) / PAUSE_NANOS + 1;
+    }
 
     @Override
     public void after(Occurrence occurrence, World world) {
@@ -45,7 +52,8 @@ final class BusyCampaigns implements Checker {
                 && fired.timer().equals("VOTE-AGAIN")
                 && occurrence.sent().isEmpty();
         firingsInARow = isIdleFiring ? firingsInARow + 1 : 0;
-        if (firingsInARow == FIRINGS && hasAskedRemovedVoter(node, world)) {
+        if (firingsInARow == FIRINGS && pausesLeft > 0 && hasAskedRemovedVoter(node, world)) {
+            pausesLeft--;
             world.finding("event-limit", node, DEFECT);
             ((Simulation) world).at(world.now(), simulation -> simulation.pause(node, PAUSE_NANOS));
         }
