@@ -3,6 +3,7 @@ package dev.regente.sales.file;
 import dev.regente.sales.file.id.SaleIdGenerator;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.table.ImportAnswers;
+import dev.regente.sales.table.TextNormalizer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,12 +31,15 @@ public final class SimilarLines {
         addKeepingEnds(withRecordedIds, row, EXAMPLES_PER_END);
     }
 
-    /** Appends a row, and keeps only the first and the last {@code perEnd} rows. */
+    /**
+     * Appends a row, and keeps only the first and the last {@code perEnd} rows. Its text is cut, because a small workbook
+     * can have a very long one in every row.
+     */
     static void addKeepingEnds(List<SaleRow> rows, SaleRow row, int perEnd) {
         if (rows.size() == 2 * perEnd) {
             rows.remove(perEnd);
         }
-        rows.add(row);
+        rows.add(row.withText(TextNormalizer.truncate(row.text())));
     }
 
     /** Returns the first and the last few lines. */

@@ -53,7 +53,12 @@ public record SaleRow(
 
     /** Returns a copy without the text of its line, which may be long. */
     public SaleRow withoutText() {
-        return new SaleRow(line, id, store, amount, date, seller, product, note, "", details, otherDates);
+        return withText("");
+    }
+
+    /** Returns a copy with a different text of its line. */
+    public SaleRow withText(String other) {
+        return new SaleRow(line, id, store, amount, date, seller, product, note, other, details, otherDates);
     }
 
     /** Returns a copy without the payment method and the customer. */
