@@ -151,6 +151,20 @@ class ImportHistoriesIT {
         assertThat(shop.total()).isEqualTo(150);
     }
 
+    /** Without its order ids, the file would count an order's total once for each item. */
+    @Test
+    void importOfOrdersIsVoidedAndRepeatedWithItsOrderIds() throws Exception {
+        String orders = "store,Order ID,date,Item Name,Order Total\n"
+                + "#,A1,2021-09-23,Tea,30.00\n#,A1,2021-09-23,Cup,30.00\n#,A2,2021-09-23,Tea,12.00\n";
+        run(orders);
+        shop.voidImport(shop.listImports().get(0));
+
+        assertThat(run(orders).err()).contains("Use --again to record the rest again");
+        run(orders, "--again");
+
+        assertThat(shop.total()).isEqualTo(42);
+    }
+
     /** Why the lines keep their voided ids: the repetition cannot tell its own sales from another till's. */
     @ParameterizedTest
     @ValueSource(strings = {"--again", "--all"})

@@ -28,7 +28,7 @@ enum ImportMessage {
                     + " with --again, which skips the sales already recorded." + Texts.ID_TAKEN),
     CHANGED("* imported from this file with different options or by an earlier release, and will not be updated. To"
             + " correct this, have a manager void the earlier import (void --import), then import the file again: with"
-            + " --column \"ignore=HEADING\" if it has a column of ids."),
+            + " --column \"ignore=HEADING\" if it has a column of ids." + Texts.ORDERS),
     OTHER_DAYS(
             "--other-days new is right unless Regente 0.9 or earlier imported these days. In that case, use --other-days"
                     + " recorded.",
@@ -40,7 +40,8 @@ enum ImportMessage {
     RESTORE("to restore them: sales restore --import * --reason TEXT"),
 
     AFTER_VOID("* of the import * voided. To undo that: sales restore --import * --reason TEXT\n"
-            + "If you import the file again, and it has a column of ids, add --column \"ignore=HEADING\"."),
+            + "If you import the file again, and it has a column of ids, add --column \"ignore=HEADING\"."
+            + Texts.ORDERS),
 
     QUESTION("Were these very sales typed or imported before, and not voided?"),
     CHOOSE("  All: use --again, which leaves them out.\n"
@@ -91,6 +92,7 @@ enum ImportMessage {
     EXAMPLE("  line *: *\n");
 
     private static final class Texts {
+        static final String ORDERS = " Do not ignore order numbers or order ids.";
         static final String ID_TAKEN = " If the file corrects an earlier import, void that first. If the file is right,"
                 + " import it with --column \"ignore=id\", without --again or --all";
         static final String VOIDED_IDS =

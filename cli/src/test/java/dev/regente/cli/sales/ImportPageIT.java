@@ -212,7 +212,7 @@ class ImportPageIT extends PagesFixture {
                     + latest + "'))");
         }
         browser.awaitText("#import-record", "Registrar 2 vendas");
-        browser.awaitText("#import-status", "marque a coluna de ids");
+        browser.awaitText("#import-status", "marque a coluna que significa “id da venda”");
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
