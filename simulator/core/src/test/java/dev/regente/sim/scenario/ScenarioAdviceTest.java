@@ -78,6 +78,9 @@ class ScenarioAdviceTest {
             cluster: { priorities: { 1: 10 } }               | settings: { priorities: [1, 0, 0] }
             cluster: { settings: { priorities: { 1: 10 } } } | priorities: [1, 0, 0]
             cluster: { arbiters: [3] }                       | roles: [voter, voter, witness]
+            cluster: { nodes: [{ id: 1, priority: 9 }] }     | priorities: [1, 0, 0]
+            cluster: { ids: { 3: witness } }                 | roles: [voter, voter, witness]
+            faults: [{ at: 1s, loss: 50%, for: 2s }]         | do: drop, for: 2s
             network: { latency: 5-20ms }                     | latency: { uniform: [1ms, 5ms] }
             network: { latency: [5ms, 20ms] }                | latency: { uniform: [1ms, 5ms] }
             network: { latency: { min: 5ms } }               | latency: { uniform: [1ms, 5ms] }
