@@ -9,6 +9,7 @@ import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
+import dev.regente.sim.scenario.ScenarioFormat;
 import dev.regente.sim.scenario.YamlTree;
 import dev.regente.sim.textbook.TextbookExerciseRunner;
 import dev.regente.sim.yaml.ScenarioYaml;
@@ -90,6 +91,7 @@ public final class InteractiveRunSession {
         YamlTree ask = parseRequest(json);
         boolean brief = ask.get("brief", false, Boolean::valueOf);
         InteractiveRun opened;
+        List<String> warnings = List.of();
         if (ask.has("run")) {
             opened = InteractiveRun.of(RunFile.parse(ask.get("run").text()), brief);
         } else {
@@ -99,6 +101,9 @@ public final class InteractiveRunSession {
             }
             Scenario scenario =
                     ScenarioYaml.read("the scenario", ask.get("yaml").text());
+            YamlTree written = YamlTree.parse("the scenario", ask.get("yaml").text());
+            ScenarioFormat.requireKnownAlgorithm(written);
+            warnings = ScenarioFormat.findUnusedValues(written, List.of());
             if (ask.has("seed")) {
                 scenario = scenario.withSeed(ask.get("seed").parseAs(Long::valueOf));
             }
@@ -116,7 +121,9 @@ public final class InteractiveRunSession {
         run = opened;
         sentLength = 0;
         version++;
-        return reportState(0);
+        return buildStateJson(0, true)
+                .with("warning", warnings.isEmpty() ? null : warnings.get(0))
+                .toString();
     }
 
     /**

@@ -42,11 +42,7 @@ public final class ScenarioYaml {
         }
         YamlTree root = YamlTree.parse(source, yaml, files);
         root.keys();
-        for (ScenarioSetting setting : settings) {
-            YamlTree value = YamlTree.parseCommandLineValue("--set " + setting, setting.value(), files);
-            root = ScenarioFormat.replaceValue(root, setting.key(), value);
-        }
-        return ScenarioFormat.read(root);
+        return ScenarioFormat.read(ScenarioFormat.applySettings(root, settings, files));
     }
 
     /** Formats a scenario canonically: all keys, in a fixed order. Equal scenarios have equal texts. */

@@ -45,6 +45,17 @@ class InteractiveRunSessionTest {
     }
 
     @Test
+    void pageLearnsTheLineOfAnIgnoredDistributionAndOfAnUnknownAlgorithm() throws JsonProcessingException {
+        assertThat(state.hasNonNull("warning")).isFalse();
+        ObjectNode ask = JSON.createObjectNode();
+        ask.put("yaml", YAML + "network: { latency: { uniform: [1ms, 5ms], exponential: 9ms } }");
+        applyAnswer(session.openRun(ask.toString()));
+        assertThat(state.get("warning").asText()).contains("line 4", "\"exponential\" is ignored");
+        ask.put("yaml", YAML.replace("bully", "paxos"));
+        assertThatThrownBy(() -> session.openRun(ask.toString())).hasMessageContainingAll("line 3", "no algorithm");
+    }
+
+    @Test
     void pageReceivesOnlyTheNewPartOfTheTrace() throws JsonProcessingException {
         assertThat(state.get("scenario").asText()).isEqualTo("small é");
         int before = trace.length();

@@ -147,6 +147,11 @@ class PlaygroundIT extends PlaygroundFixture {
                 .as("the last error is in view")
                 .isEqualTo(true);
         browser.resizeWindow(1440, 900);
+        browser.replaceFieldText(
+                "#scenarios textarea", "network: { latency: { uniform: [1ms, 5ms], exponential: 9ms } }");
+        browser.click("#open");
+        browser.awaitText("#said", "\"exponential\" is ignored");
+        browser.click("[data-do='scenarios']");
         browser.click("[data-name='a-partition-makes-two-leaders']");
         browser.await("!document.querySelector('dialog[open]') && playground.page.run.course.over");
         assertThat(browser.readText("h1")).isEqualTo("a partition makes two leaders");

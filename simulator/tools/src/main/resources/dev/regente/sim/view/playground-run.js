@@ -25,7 +25,7 @@ class Run {
       this.mayChallenge = mayChallenge;
       this.challenge = mayChallenge && whole && !!choices && choices.length > 0 && await this.needsMoves(yaml);
       const state = await (request ? this.engine.open({...request, brief: true}) : this.engine.run());
-      const course = {film: new Film(new Thoughts()), seen: 0, split: 0, prepared: -Infinity};
+      const course = {film: new Film(new Thoughts()), seen: 0, split: 0, prepared: -Infinity, warning: state.warning};
       course.film.whole = whole;
       this.take(course, state);
       this.courses = [course];

@@ -70,8 +70,8 @@ class Playground {
     const whole = !request || !!request.whole;
     this.say(this.words.busy);
     await this.run.open(asked, whole, !request?.scenario || !!this.run.challenge); // another algorithm need not meet the expectations
-    this.say("");
     const {film, course} = this.run;
+    this.say(course.warning || "", !!course.warning);
     if (!course.yaml) course.yaml = request && request.yaml;
     if (whole) this.setup.showScenario(request && request.scenario || course.yaml || "", film.head); else { this.setup.useOwn(); this.setup.speak(); }
     this.time = request ? request.time || 0 : film.end;

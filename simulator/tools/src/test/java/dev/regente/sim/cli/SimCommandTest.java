@@ -220,6 +220,9 @@ class SimCommandTest extends CommandTest {
         assertRejected("there is no system \"none-such\"; available systems", "run", unknown.toString());
         Path algorithm = Files.writeString(folder.resolve("algorithm.yaml"), "cluster: { algorithm: le-lan }\n");
         assertRejected("did you mean \"le-lann\"? (known: bully, ring,", "run", algorithm.toString());
+        assertRejected("line 1, column 23: there is no algorithm", "run", algorithm.toString());
+        assertThat(sim("run", algorithm.toString(), "--set", "algorithm=Ring", "--set", "until=1s"))
+                .isZero();
         assertRejected("there is no file", "replay", folder.resolve("gone.run").toString());
         assertRejected("this is not a recorded run", "replay", bad.toString());
         Path binary = Files.write(folder.resolve("binary.run"), new byte[] {(byte) 0xC3, 0x28, 0, 1});
