@@ -4,6 +4,7 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionRequest;
+import dev.regente.election.ElectionStartException;
 import dev.regente.election.VotingState;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.files.AtomicFiles;
@@ -13,6 +14,7 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.members.StoppedNode;
 import dev.regente.election.members.StoredVotes;
+import dev.regente.election.storage.DataDirectory;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.sales.log.ReplicaWiring;
@@ -204,10 +206,7 @@ final class DiskReplacement {
                                             + reason,
                             ExitCode.USAGE);
                 }
-                if (!reason.isEmpty() && isRefused(state)) {
-                    reason = "a voter refuses this command, so check that it has " + USUAL_OPTIONS
-                            + ". State of this node: " + reason;
-                }
+                reason = reason.isEmpty() ? reason : describeRefusal(state).orElse(reason);
                 if (!reason.isEmpty() && !reason.equals(lastReason) && waited > 0) {
                     lastReason = reason;
                     out.println("waiting: " + reason);
@@ -263,9 +262,13 @@ final class DiskReplacement {
         return OptionalInt.empty();
     }
 
-    private static boolean isRefused(Explanation state) {
+    /** Names only the first voter that refuses the connection, because the others have the same reason. */
+    static Optional<String> describeRefusal(Explanation state) {
         return state.details().stream()
-                .anyMatch(each -> each.name().matches("n[0-9]+") && Mesh.isRefusal(each.value()));
+                .filter(each -> each.name().matches("n[0-9]+") && Mesh.isRefusal(each.value()))
+                .findFirst()
+                .map(each -> "check that this command has " + USUAL_OPTIONS + ". Node "
+                        + each.name().substring(1) + ": " + each.value());
     }
 
     private boolean isIgnored() {
@@ -311,7 +314,30 @@ final class DiskReplacement {
         return ExitCode.OK;
     }
 
-    int reportFailure(String message, int code) {
+    /** Reports why the election of this cluster could not start, with the likely mistake first, and returns the exit status. */
+    int reportFailedStart(String cluster, Exception e) {
+        String mistake = "";
+        if (program.endsWith("node") && Files.exists(data.resolve("sales.db"))) {
+            mistake = data
+                    + " is the directory of a sales server: stop it, and use 'regente server replace' with its options. ";
+        } else if (before.filter(votes -> !votes.hasTakenPart()).isPresent() && !cluster.equals(findCluster())) {
+            mistake = data
+                    + " holds no votes, but an earlier command has given it to another cluster: use an empty directory. ";
+        }
+        return reportFailure(
+                mistake + (mistake.isEmpty() ? "" : "This command failed because ") + e.getMessage(),
+                ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE);
+    }
+
+    private String findCluster() {
+        try {
+            return DataDirectory.readOwner(data).cluster();
+        } catch (StorageException e) {
+            return "";
+        }
+    }
+
+    private int reportFailure(String message, int code) {
         err.println(program + " replace: " + message);
         return code;
     }

@@ -6,7 +6,6 @@ import dev.regente.election.ElectionStartException;
 import dev.regente.sales.server.NodeSettings;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -38,7 +37,7 @@ final class ServerReplaceCommand implements Callable<Integer> {
         try {
             election.start();
         } catch (ElectionStartException e) {
-            return replacement.reportFailure(e.getMessage(), e.isTemporary() ? ExitCode.SOFTWARE : ExitCode.USAGE);
+            return replacement.reportFailedStart(election.config().cluster(), e);
         }
         return replacement.complete(election);
     }

@@ -30,6 +30,15 @@ class DiskReplacementTest {
     }
 
     @Test
+    void refusalNamesTheLikelyMistakeFirstAndItsReasonOnce() {
+        assertThat(DiskReplacement.describeRefusal(state(4))).isEmpty();
+        Explanation refused = state(4).with("n4", "it refused: other safety").with("n5", "refused: other safety");
+        assertThat(DiskReplacement.describeRefusal(refused).orElseThrow())
+                .startsWith("check that this command has the node's usual options")
+                .containsOnlyOnce("other safety");
+    }
+
+    @Test
     void admittedNodeWaitsForNothing() {
         assertThat(DiskReplacement.describeWaitReason(
                         Explanation.of("follows").with("leader", "n3").with("n1", "closed")))

@@ -3,6 +3,7 @@ package dev.regente.cli;
 import static dev.regente.support.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.cli.sales.Keytool;
 import dev.regente.election.Election;
@@ -177,6 +178,9 @@ class ForceAloneIT {
         Election dropped = start(2, 3);
         await(() -> dropped.whyMute().orElse("").contains("'force-alone' has dropped it"), dropped::explain);
         assertThat(dropped.whyMute().orElseThrow()).contains("Which side has the data");
+        String address = dropped.config().addresses().get(dropped.config().self());
+        assertThatThrownBy(() -> running.get(1).members().add(2, address, step -> {}))
+                .hasMessageContainingAll("takes no part", "has dropped it");
         dropped.close();
         Files.move(data(2), directory.resolve("dropped"));
         awaitReady(start(2, 3));

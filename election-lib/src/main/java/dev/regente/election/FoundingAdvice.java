@@ -58,7 +58,7 @@ final class FoundingAdvice {
         }
         String waits = node + " does not vote yet: " + reason + ".";
         String stays = node + " does not vote: " + reason;
-        if (decision.plan().isStoppedForGood() || hold == Plan.Hold.LEFT_BEHIND || hold == Plan.Hold.OTHER_CLUSTER) {
+        if (messages.isShutOut()) {
             found.put("hold", Advice.urgent(Level.ERROR, node + " neither leads nor votes: " + reason + "."));
         } else if (hold == Plan.Hold.AWAITS_FOUNDERS) {
             found.put("hold", Advice.routine(waits, ""));
@@ -95,7 +95,7 @@ final class FoundingAdvice {
         String add = commands.changeMembers(
                 commands.formatAddition(self), (wantsVote ? running : new Voters(members)).members(), wasRemoved);
         if (wasRemoved) {
-            addRoutine("removed", " was removed, and is not a member any more. Stop it. To add it again, run " + add);
+            addRoutine("removed", " was removed, and is not a member any more. Stop it, or add it again with " + add);
         } else if (wantsVote) {
             addRoutine(
                     "observer",

@@ -118,7 +118,14 @@ record OperatorCommands(ElectionConfig config, MemberOptions options, boolean ha
             return "Keep the directory: as far as this node knows, it is the only voter, so no other can replace its"
                     + " disk. See \"One voter\" in docs/library/recovery.md";
         }
-        return "Move the directory away, keep it, and run " + replace();
+        if (!config.roster().votes(config.self())) {
+            return "Move the directory away, keep it, and start the node again";
+        }
+        boolean areVotersKnown = config.data().flatMap(StoredVotes::readVoters).isPresent();
+        return (areVotersKnown
+                        ? ""
+                        : "If no other voter is left, list only this node in its peers, and start it again. Otherwise: ")
+                + "Move the directory away, keep it, and run " + replace();
     }
 
     private String ownAddress() {

@@ -57,7 +57,8 @@ public record SharedKeyFile(Path file) implements CredentialSource {
             }
         }
         if (keys.isEmpty()) {
-            throw new CredentialException(WHAT + " " + file + " holds no key: make one with regente key FILE");
+            throw new CredentialException(
+                    WHAT + " " + file + " holds no key: make one in a new file, with regente key FILE");
         }
         if (keys.size() > SharedKeys.MAX_KEYS) {
             throw new CredentialException(
@@ -86,7 +87,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
                             + secret.length);
         }
         if (!SharedKeys.looksRandom(secret)) {
-            throw createLineError(number, "the key is not random: make one with regente key FILE");
+            throw createLineError(number, "the key is not random: make one in a new file, with regente key FILE");
         }
         return new SharedKeys.Key(words[0], secret);
     }

@@ -514,7 +514,7 @@ public final class Mesh {
 
     void closeLink(Link link, String reason) {
         boolean wasUp = link.state() == Link.State.UP;
-        if (link.inquiry == null && (wasUp || link.state() == Link.State.GREETING)) {
+        if (link.inquiry == null && link.peer() != null && (wasUp || link.state() == Link.State.GREETING)) {
             LOG.debug("{}: closing a connection with {}: {}", config.self(), link.peer(), reason);
         }
         link.close();

@@ -66,7 +66,7 @@ class SharedKeyFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "'' | holds no key: make one with regente key FILE",
+                "'' | holds no key: make one in a new file, with regente key FILE",
                 "'# nothing' | holds no key",
                 "'a b c' | line 1: a line is a name",
                 "'a' | line 1: a line is a name",
