@@ -61,9 +61,13 @@ final class FoundingAdvice {
         if (messages.isShutOut()) {
             found.put("hold", Advice.urgent(Level.ERROR, node + " neither leads nor votes: " + reason + "."));
         } else if (hold == Plan.Hold.AWAITS_FOUNDERS) {
-            found.put("hold", Advice.routine(waits, ""));
-        } else if (hold == Plan.Hold.NONE && messages.asksToJoin()) {
-            found.put("hold", Advice.routine(waits, stays + ", and has been for a minute."));
+            found.put("founding", Advice.routine(waits, ""));
+        } else if (hold == Plan.Hold.NONE && messages.asksToJoin() && !messages.isMajoritySilent()) {
+            found.put(
+                    "hold",
+                    Advice.routine(
+                            waits,
+                            node + " has had no vote for a minute: " + reason + messages.describeWayOut(false) + "."));
         } else if (hold == Plan.Hold.NONE && !messages.wasRemoved() && !messages.isMajoritySilent()) {
             found.put("hold", Advice.routine(waits, stays + "."));
         } else {
