@@ -167,8 +167,8 @@ class ScenarioAdviceTest {
                 "cluster: { detector: %s }");
         List<String> blocks = new ArrayList<>();
         try (Stream<Path> files = Files.list(Path.of("src/main/java/dev/regente/sim/scenario"))) {
-            for (Path file :
-                    files.filter(each -> !each.endsWith("YamlTree.java")).toList()) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".java") && !each.endsWith("YamlTree.java"))
+                    .toList()) {
                 String code = Files.readString(file).replaceAll("\"\\s+\\+ \"", "");
                 Pattern.compile(
                                 "(?<=like |or |be |either |at: |, )\\{ [a-zA-Z-]+: (?:[^{}\"]|\\{[^{}\"]*})* }(?=[,;\"]| [a-z(])")
