@@ -178,7 +178,8 @@ class CombinedFeaturesIT {
 
         Election late = start(node(5, 5));
 
-        awaitNonVotingReason(late, ".*another data directory of node 2 .*move its data directory away.*replace'");
+        awaitNonVotingReason(
+                late, ".*another data directory of node 2 .*move its data directory away.*replace --cluster .*'");
         awaitNonVotingReason(running.get(4), "");
         stop(5);
         start(node(5, 5).data(directory.resolve("new")).replacesLostDisk());
