@@ -75,12 +75,12 @@ final class Deployment {
     final Speed speed;
     final Ending ending;
     final NominationAlgorithm algorithm;
+    final long heartbeat;
     final long timeout;
     final long longestLease;
     /** The longest time for an answer of the store, which is below a quarter of the shortest lease. */
     final long slowestAnswer;
 
-    private final long heartbeat;
     private final Predicate<NodeId> runsRelease012;
 
     Deployment(Draw draw, Predicate<NodeId> runsRelease012) {

@@ -84,14 +84,21 @@ class LeaseStoreViewsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"430, LAST_WRITE_READ_LATE", "585, OTHER_SUCCESSOR", "959, RING_WAITS_FOR_LAP"})
+    @CsvSource({
+        "430, LAST_WRITE_READ_LATE",
+        "700078980, LAST_WRITE_READ_LATE",
+        "585, OTHER_SUCCESSOR",
+        "959, RING_WAITS_FOR_LAP",
+        "700096742, SECOND_POLL"
+    })
     @Tag("known-failure")
     void knownDefectStillOccurs(int seed, Excuse excuse) {
         assertThat(StoreRun.judge(seed).excuses).contains(excuse);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {254, 2675, 4139, 7555, 7966, 9278, 10601, 12870, 15378, 34401})
+    @ValueSource(
+            ints = {254, 2675, 4139, 7555, 7966, 9278, 10601, 12870, 15378, 34401, 576138031, 700010072, 700170789})
     void seedThatFoundADefectPasses(int seed) {
         assertThat(StoreRun.judge(seed).misses).isEmpty();
     }

@@ -103,7 +103,7 @@ final class StoreRun implements Program {
                 return;
             }
         }
-        runFor(Math.max(0, blockedUntil() - simulation.now()) + 2 * deployment.longestLease + 4 * deployment.timeout);
+        runFor(countBlockedNanos() + 2 * deployment.longestLease + 4 * deployment.timeout);
         judgeRest();
     }
 
@@ -115,9 +115,10 @@ final class StoreRun implements Program {
         }
     }
 
-    private long blockedUntil() {
+    /** Returns for how long a request whose answer was lost may still block an instance. */
+    private long countBlockedNanos() {
         return deployment.instances.stream()
-                .mapToLong(deployment::blockedUntil)
+                .mapToLong(each -> Math.max(0, deployment.blockedUntil(each) - simulation.now()))
                 .max()
                 .orElseThrow();
     }
@@ -125,13 +126,14 @@ final class StoreRun implements Program {
     /** Returns whether a request may still hang or wait to be repeated, or the leader may not know of a deletion. */
     private boolean isFaultFelt() {
         long now = simulation.now();
-        return now < blockedUntil()
+        return countBlockedNanos() > 0
                 || now < faults.deletionEndNanos
                 || deployment.instances.stream().anyMatch(each -> now < each.outageEnd + deployment.timeout);
     }
 
+    /** The bound counts from the end of the faults, and a request whose answer was lost is one until the instance gives it up. */
     private long boundOfL1() {
-        return 16 * deployment.timeout + 2 * deployment.longestLease;
+        return countBlockedNanos() + 16 * deployment.timeout + 2 * deployment.longestLease;
     }
 
     private boolean awaitLeaderAbove(long token) {
@@ -164,7 +166,7 @@ final class StoreRun implements Program {
         boolean isFaultFelt = isFaultFelt();
         long bound = isFaultFelt ? boundOfL1() : computeFailoverBound(old);
         boolean mayBeSlow = 4 * deployment.slowestAnswer > deployment.timeout || isFaultFelt;
-        boolean allHear = heirs.stream().allMatch(views::hearsLeader);
+        boolean allHear = heirs.stream().allMatch(views::getsHeartbeats);
         endLeader(old, successor);
         if (isTransfer) {
             runFor(2 * MILLI);
@@ -213,6 +215,8 @@ final class StoreRun implements Program {
         // A node whose own leadership has just ended polls after one timeout.
         long poll = isConnected() ? 0 : Math.max(deployment.longestLease / 3, deployment.timeout) + silence;
         long lease = isConnected() && !deployment.isLeased ? 0 : old.lease;
+        // A poll counts from the answer to the read before it, which may have just missed the last renewal.
+        long openRead = endsInCrash() && !isConnected() ? deployment.slowestAnswer : 0;
         long wait =
                 switch (deployment.ending) {
                     case KILL -> lease;
@@ -220,7 +224,7 @@ final class StoreRun implements Program {
                     // A release behind an open renewal takes two more requests.
                     default -> 3 * deployment.slowestAnswer;
                 };
-        return withDrift(poll + wait + 3 * deployment.slowestAnswer + deployment.timeout / 4 + 20 * MILLI);
+        return withDrift(openRead + poll + wait + 3 * deployment.slowestAnswer + deployment.timeout / 4 + 20 * MILLI);
     }
 
     /** Nobody may lead, so the survivors must come to name nobody, and keep to that. */
@@ -271,6 +275,18 @@ final class StoreRun implements Program {
         long interval = instance.equals(leader)
                 ? deployment.renewalInterval(leader)
                 : Math.min(instance.lease, leader.lease) / 3;
-        return 1 + window * 104 / 100 / interval;
+        boolean mayBeAsked = !instance.equals(leader) && !instance.peers.isEmpty();
+        return 1 + window * 104 / 100 / interval + (mayBeAsked ? countNominations(window) : 0);
+    }
+
+    /**
+     * An instance that is cut off from the store and from the leader knows no leader, and nominates its peers again after each
+     * lease. A nominee that does not hear the leader then reads the row.
+     */
+    private long countNominations(long window) {
+        return deployment.instances.stream()
+                .filter(each -> each.outageEnd == NEVER && !each.peers.isEmpty() && !views.hearsLeader(each))
+                .mapToLong(each -> 1 + window / each.lease)
+                .sum();
     }
 }

@@ -15,7 +15,7 @@ final class Verdict {
         RING_WAITS_FOR_LAP(1),
         /** At {@code tokens}, an instance that has not heard the leader waits for its lease, and lower ones wait too. */
         NOMINEE_WAITS_FOR_LEASE(0.2),
-        /** An instance that has lost the heartbeats of a living leader sees no renewal between its first two reads. */
+        /** An instance that has just lost a leader's heartbeats sees no renewal of the living one between its first two reads. */
         SECOND_POLL(0.2),
         /** An instance without a leader reads the last write of one that has just died, and names it once. */
         LAST_WRITE_READ_LATE(1.5);

@@ -3,8 +3,11 @@ package dev.regente.sim.leasestore;
 import static dev.regente.sim.leasestore.Deployment.NEVER;
 import static dev.regente.sim.leasestore.StoreRun.withDrift;
 
+import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionMessage.HoldsRow;
 import dev.regente.election.protocol.ElectionNotice.Elected;
 import dev.regente.election.protocol.ElectionNotice.LeaderChanged;
 import dev.regente.election.protocol.ElectionNotice.Suspected;
@@ -21,6 +24,8 @@ import java.util.Set;
 
 /** Checks S1, S2, and whom each instance names as the leader. */
 final class ViewChecker implements Checker {
+    private record Loss(NodeId leader, long nanos) {}
+
     /** The instance that leads with the highest token, or null. */
     Instance leader;
 
@@ -34,8 +39,9 @@ final class ViewChecker implements Checker {
 
     private final Set<Long> tokens = new HashSet<>();
     private final Map<NodeId, LeaderChanged> views = new HashMap<>();
+    private final Map<NodeId, Long> lastHeartbeats = new HashMap<>();
     /** The last leader whose heartbeats each instance has lost. */
-    private final Map<NodeId, NodeId> lastSuspected = new HashMap<>();
+    private final Map<NodeId, Loss> lastLosses = new HashMap<>();
     /** The instances that did not hear the killed leader, and have not named it anew since. */
     private final Set<NodeId> mayReadLastWrite = new HashSet<>();
     /** Since when each instance has not named the present leader. */
@@ -69,10 +75,18 @@ final class ViewChecker implements Checker {
         return view != null && leader.id.equals(view.leader()) && !view.hearsay();
     }
 
+    /** After a silent cut, an instance believes for a timeout that it still hears the leader. */
+    boolean getsHeartbeats(Instance instance) {
+        return hearsLeader(instance)
+                && simulation.now() - lastHeartbeats.getOrDefault(instance.id, 0L) < 2 * deployment.heartbeat;
+    }
+
     /** Notes that the leader is about to be killed. */
     void expectKill() {
         killed = leader.id;
-        deployment.instances.stream().filter(each -> !hearsLeader(each)).forEach(each -> mayReadLastWrite.add(each.id));
+        deployment.instances.stream()
+                .filter(each -> !getsHeartbeats(each))
+                .forEach(each -> mayReadLastWrite.add(each.id));
     }
 
     @Override
@@ -83,11 +97,16 @@ final class ViewChecker implements Checker {
         if (occurrence.kind() == Occurrence.Kind.CRASHED) {
             views.remove(occurrence.node());
         }
+        if (occurrence.event() instanceof Event.Received<?> received
+                && received.message() instanceof ElectionMessage message
+                && message.body() instanceof HoldsRow) {
+            lastHeartbeats.put(occurrence.node(), simulation.now());
+        }
         for (Notice notice : occurrence.notices()) {
             if (notice instanceof Elected elected) {
                 checkToken(elected.token());
             } else if (notice instanceof Suspected suspected) {
-                lastSuspected.put(occurrence.node(), suspected.peer());
+                lastLosses.put(occurrence.node(), new Loss(suspected.peer(), simulation.now()));
             } else if (notice instanceof LeaderChanged view && isWell(deployment.instance(occurrence.node()))) {
                 checkView(occurrence.node(), view);
             }
@@ -150,7 +169,8 @@ final class ViewChecker implements Checker {
         long blocked = since < deployment.blockedUntil(instance) ? deployment.requestTimeout(instance) : 0;
         long bound = withDrift(poll + 2 * deployment.slowestAnswer + deployment.timeout + blocked);
         long took = simulation.now() - since;
-        if (took > bound && leader.id.equals(lastSuspected.get(instance.id))) {
+        Loss loss = lastLosses.get(instance.id);
+        if (took > bound && loss != null && (loss.leader().equals(leader.id) || loss.nanos() >= since)) {
             verdict.excuses.add(Excuse.SECOND_POLL);
             bound += withDrift(poll);
         }
