@@ -112,6 +112,37 @@ class ScenarioAdviceTest {
         assertThat(refuse(yaml)).contains(advice).doesNotContain("did you mean");
     }
 
+    /** A verb and a noun, in either order. The verb decides between an action and its opposite. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            heal stop end remove repair restore reconnect up | partition link network | heal
+            start create add                                 | partition              | partition
+            drop block down kill                             | link                   | cut
+            restart recover revive restore start up          | node process           | restart
+            kill stop crash down                             | node process           | crash
+            pause freeze resume                              | node process           | pause
+            add remove                                       | node member voter      | members
+            step                                             | down                   | crash
+            step jump                                        | clock                  | jump-clock
+            """)
+    void actionOfTwoWordsLeadsToItsMeaning(String verbs, String nouns, String action) {
+        for (String verb : verbs.split(" ", -1)) {
+            for (String noun : nouns.split(" ", -1)) {
+                for (String key : List.of(verb + "-" + noun, noun + "_" + verb)) {
+                    if (!key.equals(action)) {
+                        assertThat(refuse("faults: [{ at: 1s, " + key + ": 2 }]"))
+                                .containsPattern("Example: .*s, " + action + ": [^{]*$");
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void pluralOfAKeyGetsItsSuggestion() {
+        assertThat(refuse("cluster: { timeouts: 1s }")).contains("did you mean \"timeout\"");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             one-leader    |
