@@ -180,6 +180,22 @@ class ImportHistoriesIT {
         assertThat(ImportMessage.read(repeated.err())).containsOnlyKeys(ImportMessage.VOIDED_IDS_NOTE);
     }
 
+    /** With its ids, the repeated file would take the other till's sales for its own. */
+    @Test
+    void undoNamesTheIdsThatAllHasIgnored() throws Exception {
+        String second = "id,date,amount\n#-1,2021-09-24,10.00\n#-2,2021-09-24,35.00\n#-3,2021-09-24,7.00\n";
+        run("id,date,amount\n#-1,2021-09-24,10.00\n#-2,2021-09-24,20.00\n");
+
+        var told = ImportMessage.read(run(second, "--all").out());
+        assertThat(told).containsKey(ImportMessage.REDO_WITHOUT_IDS);
+        shop.voidImport(told.get(ImportMessage.VOID).get(0));
+        Result stop = run(second, "--column=ignore=id");
+        run(second, "--column=ignore=id", "--again");
+
+        assertThat(stop.err()).contains("use --again to import only the other 2; if the earlier import was voided by");
+        assertThat(shop.total()).isEqualTo(72);
+    }
+
     @Test
     void ordinaryOverlapGetsNoWarningAndADryRunNoUndo() throws Exception {
         String monday = "date,amount\n2021-09-20,10.00\n";

@@ -37,7 +37,7 @@ enum ImportMessage {
     VOIDED(
             "Not done: nothing was imported, because * sale(s) of this file were imported earlier and then voided. Delete"
                     + " the lines of those that must stay voided. Use --again to record the rest again, along with the other *"),
-    RESTORE("to restore them: sales restore --import * --reason TEXT"),
+    RESTORE("if the earlier import was voided by mistake, restore it instead: sales restore --import * --reason TEXT"),
 
     AFTER_VOID("* of the import * voided. To undo that: sales restore --import * --reason TEXT\n"
             + "If you import the file again, and it has a column of ids, add --column \"ignore=HEADING\"."
@@ -94,7 +94,7 @@ enum ImportMessage {
     private static final class Texts {
         static final String ORDERS = " Do not ignore order numbers or order ids.";
         static final String ID_TAKEN = " If the file corrects an earlier import, void that first. If the file is right,"
-                + " import it with --column \"ignore=id\", without --again or --all";
+                + " import it instead with --column \"ignore=id\", without --again or --all";
         static final String VOIDED_IDS =
                 "Warning: --all cannot record * line(s) that look recorded, because they were imported and then voided. If"
                         + " that void was a mistake, restore the import instead. Otherwise, if these very sales are not recorded"

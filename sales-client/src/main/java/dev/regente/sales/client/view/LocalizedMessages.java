@@ -11,12 +11,18 @@ import java.text.MessageFormat;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.format.TextStyle;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.regex.Pattern;
 
 /** The messages and number formats for users, in Portuguese or English. Immutable. */
 public final class LocalizedMessages {
+    private static final Pattern COLUMN_OPTION = Pattern.compile("(?<=--column )\"([a-z-]+=)\\{([0-9])}\"");
+
     private final Locale locale;
     private final ResourceBundle bundle;
 
@@ -34,9 +40,14 @@ public final class LocalizedMessages {
         return locale;
     }
 
-    /** Formats the message with the given key and arguments. */
+    /** Formats the message with the given key and arguments. A heading in a {@code --column} option is quoted for the shell. */
     public String formatMessage(String key, Object... arguments) {
-        return new MessageFormat(bundle.getString(key), locale).format(arguments);
+        List<Object> values = new ArrayList<>(Arrays.asList(arguments));
+        String pattern = COLUMN_OPTION.matcher(bundle.getString(key)).replaceAll(option -> {
+            values.add(QuestionView.quote(option.group(1) + arguments[Integer.parseInt(option.group(2))]));
+            return "{" + (values.size() - 1) + "}";
+        });
+        return new MessageFormat(pattern, locale).format(values.toArray());
     }
 
     /**

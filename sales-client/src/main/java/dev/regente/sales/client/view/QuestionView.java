@@ -28,9 +28,12 @@ public record QuestionView(LocalizedMessages texts) {
             return "--" + answer;
         }
         String word = parts[1];
-        // Prefer double quotes, because they also work on Windows.
-        String quoted = EXPANDED.matcher(word).find() ? "'" + word.replace("'", "'\\''") + "'" : '"' + word + '"';
-        return "--" + parts[0] + " " + (PLAIN_WORD.matcher(word).matches() ? word : quoted);
+        return "--" + parts[0] + " " + (PLAIN_WORD.matcher(word).matches() ? word : quote(word));
+    }
+
+    /** Quotes a word for a shell. It prefers double quotes, because they also work on Windows. */
+    static String quote(String word) {
+        return EXPANDED.matcher(word).find() ? "'" + word.replace("'", "'\\''") + "'" : '"' + word + '"';
     }
 
     /** Formats a question and its choices as lines of text. */

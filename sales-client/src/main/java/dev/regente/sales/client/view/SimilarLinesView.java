@@ -56,9 +56,11 @@ public record SimilarLinesView(LocalizedMessages texts, DuplicateFinder duplicat
      *
      * @param all whether the lines were sent, instead of left out
      * @param importId the id of the import, or null if it has recorded nothing
+     * @param ignoredIdColumn the heading of ids that this command has ignored without an option, or null
      */
-    public List<String> formatUndo(boolean all, UUID importId) {
-        String redo = texts.formatMessage("import.redo", idColumn == null ? 0 : 1, idColumn);
+    public List<String> formatUndo(boolean all, UUID importId, String ignoredIdColumn) {
+        String heading = idColumn == null ? ignoredIdColumn : idColumn;
+        String redo = texts.formatMessage("import.redo", heading == null ? 0 : 1, heading);
         if (importId != null) {
             redo = texts.formatMessage("import.redo.void", importId, redo);
         }
