@@ -4,6 +4,7 @@ import static dev.regente.election.files.ShellWords.quote;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionConfig;
+import dev.regente.election.Members;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.SalesDatabase;
@@ -12,10 +13,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Says how the only voter of a cluster keeps its sales when a file of its data directory is damaged. No other server can
- * send it a copy, so its own database and log are all that it has besides backups. All methods block.
+ * send it a copy, so its own database and log are all that it has besides backups and observers. All methods block.
  */
 final class OnlyServerRecovery {
     private static final String MANUAL = "\"Damaged files\" in docs/sales/details.md";
@@ -59,7 +61,7 @@ final class OnlyServerRecovery {
 
     /** Returns the advice for a missing or damaged file of the election or the log. */
     String adviseOnOtherFile() {
-        return "This is the only server (if not, correct --peers, and start it again). "
+        return "This is the only voting server (if not, correct --peers, and start it again). "
                 + (isDatabaseUsable() ? adviseWithDatabase(readUsefulLog().isPresent()) : adviseOnRestore());
     }
 
@@ -70,14 +72,15 @@ final class OnlyServerRecovery {
             return "The log has all sales: move sales.db, sales.db-wal and sales.db-shm away, keep them, and start the"
                     + " server, which rebuilds them";
         }
-        return "This is the only server, and its log does not reach back far enough to rebuild the file. "
+        return "This is the only voting server, and its log does not reach back far enough to rebuild the file. "
                 + (log.isPresent() ? adviseOnRestore() : adviseWithoutLog());
     }
 
     private String adviseWithDatabase(boolean hasLog) {
         return (hasLog
                         ? "All sales can be kept. "
-                        : "The sales in sales.db can be kept; the last ones before a crash may be missing. ")
+                        : adviseOnObserver()
+                                + "The sales in sales.db can be kept; the last ones before a crash may be missing. ")
                 + "Run " + formatBackup(hasLog ? " --include-log" : "") + ", where FILE is a new file elsewhere. "
                 + describeRestore();
     }
@@ -92,7 +95,7 @@ final class OnlyServerRecovery {
     }
 
     private String adviseWithoutLog() {
-        return "The sales since your newest backup, FILE, will be missing. " + describeRestore()
+        return adviseOnObserver() + "The sales since your newest backup, FILE, will be missing. " + describeRestore()
                 + ". Without a backup, see " + MANUAL;
     }
 
@@ -103,7 +106,37 @@ final class OnlyServerRecovery {
     private String describeRestore() {
         return "Then move the directory away, keep it, and run 'regente server restore --from FILE --data "
                 + quote(data) + " --id " + config.self().number() + "'"
-                + (config.roster().voters().size() == 1 ? "" : ". Start the server with only itself in --peers");
+                + (config.roster().voters().size() == 1 ? "" : ". Start the server with only itself in --peers")
+                + (findObserver().isEmpty()
+                        ? ""
+                        : ". An observer does not follow a restored server, so stop it, and move its directory away too");
+    }
+
+    private String adviseOnObserver() {
+        return findObserver()
+                .map(place -> "An observer may have all sales: stop it, and run 'regente server force-alone --data DIR"
+                        + " --peers " + quote(place) + "' there, where DIR is its directory. That command counts its"
+                        + " sales, and asks. Otherwise: ")
+                .orElse("");
+    }
+
+    /** Returns an observer of the settings or of the stored members, as {@code ID=ADDRESS}. */
+    private Optional<String> findObserver() {
+        Stream<String> listed = config.addresses().entrySet().stream()
+                .filter(each -> !config.roster().votes(each.getKey()))
+                .map(each -> each.getKey().number() + "=" + each.getValue());
+        return Stream.concat(listed, readStoredObservers()).findFirst();
+    }
+
+    private Stream<String> readStoredObservers() {
+        try {
+            return Members.stored(data).stream()
+                    .flatMap(stored -> Stream.of(stored.peers().split(",")))
+                    .filter(place -> place.contains("/observer"))
+                    .map(place -> place.substring(0, place.indexOf('/')));
+        } catch (IOException e) {
+            return Stream.empty();
+        }
     }
 
     private boolean isDatabaseUsable() {
