@@ -321,8 +321,7 @@ final class DiskReplacement {
             mistake = data
                     + " is the directory of a sales server: stop it, and use 'regente server replace' with its options. ";
         } else if (before.filter(votes -> !votes.hasTakenPart()).isPresent() && !cluster.equals(findCluster())) {
-            mistake = data
-                    + " holds no votes, but an earlier command has given it to another cluster: use an empty directory. ";
+            mistake = "check --cluster. If it is right, use an empty directory; " + data + " holds no votes. ";
         }
         return reportFailure(
                 mistake + (mistake.isEmpty() ? "" : "This command failed because ") + e.getMessage(),

@@ -25,7 +25,7 @@ class ReplaceRefusalsIT {
     @CsvSource(delimiter = '|', textBlock = """
             # owner | change                | role      | command                         | the refusal says
             sales   | sales.db              |           | node replace                    | use 'regente server replace'
-            regente |                       |           | server replace                  | use an empty directory
+            regente |                       |           | server replace                  | check --cluster. If it is right, use an empty directory
             sales   |                       |           | server replace --safety classic | Use tokens or leased
             regente | -election-term.record |           | node                            | If no other voter is left
             regente | -election-term.record | /observer | node                            | keep it, and start the node again

@@ -114,14 +114,17 @@ record OperatorCommands(ElectionConfig config, MemberOptions options, boolean ha
 
     /** Says what to do with a data directory that has a missing or damaged file. Blocks. */
     String adviseOnDamage() {
+        boolean areVotersKnown = config.data().flatMap(StoredVotes::readVoters).isPresent();
         if (isOnlyVoter()) {
-            return "Keep the directory: as far as this node knows, it is the only voter, so no other can replace its"
-                    + " disk. See \"One voter\" in docs/library/recovery.md";
+            return (areVotersKnown
+                            ? ""
+                            : "If the cluster has other voters, add them to this node's peers, and start it again. Otherwise: ")
+                    + "Keep the directory, because nobody can replace the disk of the only voter. See \"One voter\" in"
+                    + " docs/library/recovery.md";
         }
         if (!config.roster().votes(config.self())) {
             return "Move the directory away, keep it, and start the node again";
         }
-        boolean areVotersKnown = config.data().flatMap(StoredVotes::readVoters).isPresent();
         return (areVotersKnown
                         ? ""
                         : "If no other voter is left, list only this node in its peers, and start it again. Otherwise: ")

@@ -159,17 +159,68 @@ class StaleDiskIT {
                 .orElse(0);
     }
 
-    /** Makes a node that does not run an observer: the command is interrupted when it waits for the connection. */
-    private void addObserver(int leader, int id) throws Exception {
+    /**
+     * Makes a node that does not run an observer: the command is interrupted when it waits for the connection. Returns its advice.
+     */
+    private String addObserver(int leader, int id) throws Exception {
+        StringBuilder advice = new StringBuilder();
         try {
             running.get(leader).members().add(id, address(id), step -> {
                 if (step.contains("must connect")) {
+                    advice.append(step);
                     Thread.currentThread().interrupt();
                 }
             });
         } catch (InterruptedException e) {
             assertThat(membersOf(leader)).contains(id);
         }
+        return advice.toString();
+    }
+
+    @Test
+    void nodesThatAreStartedAsAddAdvisesFoundNoSecondCluster() throws Exception {
+        start(1, peers(1));
+        awaitLeaderAmong(1);
+        addObserver(1, 2);
+        String advice = addObserver(1, 3);
+        stop(1);
+
+        for (int id : new int[] {2, 3}) {
+            ElectionBuilder node = node(id, peers(1, 2, 3));
+            start(id, advice.contains("foundsOnlyWithAll()") ? node.foundsOnlyWithAll() : node);
+        }
+        for (int id : new int[] {2, 3}) {
+            Election added = running.get(id);
+            await(() -> added.leadership().leader().isPresent()
+                    || added.whyMute().orElse("").contains("only when all voters have answered"));
+            assertThat(added.leadership().leader()).isEmpty();
+        }
+
+        start(1, peers(1));
+        running.get(1).members().add(2, address(2), step -> {});
+        running.get(1).members().add(3, address(3), step -> {});
+        awaitLeaderAmong(1, 2, 3);
+    }
+
+    /** Without its term record, the first node of a cluster that has grown takes itself for the only voter. */
+    @Test
+    void founderWithADamagedDiskIsLedToItsReplacement() throws Exception {
+        start(1, peers(1));
+        for (int id : new int[] {2, 3}) {
+            start(id, peers(1, -id));
+            running.get(1).members().add(id, address(id), step -> {});
+        }
+        awaitLeaderAmong(1, 2, 3);
+        stop(1);
+        Files.delete(directory.resolve("n1").resolve("election-term.record"));
+
+        assertThatThrownBy(() -> start(1, peers(1)))
+                .hasMessageContaining("If the cluster has other voters, add them to this node's peers");
+        assertThatThrownBy(() -> start(1, peers(1, 2, 3)))
+                .hasMessageContaining("Move the directory away, keep it, and run 'regente node replace");
+        move("n1", "damaged");
+        start(1, node(1, peers(1, 2, 3)).replacesLostDisk().foundsOnlyWithAll());
+        awaitLeaderAmong(1, 2, 3);
     }
 
     /** With the lower number the stale node is called as always; with the higher one, only because the others miss it. */

@@ -37,6 +37,10 @@ public final class MemberClient {
     public static final String CHECK_DATA =
             "Before you give up a data directory, see \"Which side has the data\" in docs/library/recovery.md";
 
+    /** Ends each advice to start a new node. Without it, two such nodes that reach no member can found a second cluster. */
+    public static final String AS_NEW_NODE =
+            "the members and itself as its peers, and with --founds-only-with-all (foundsOnlyWithAll() in code)";
+
     /** A report of progress in which only numbers have changed is repeated no more often than this. */
     private static final long REPORT_NANOS = 5_000_000_000L;
 
@@ -234,8 +238,8 @@ public final class MemberClient {
         boolean isStale = members.stream().anyMatch(each -> each.state().equals(ListedMember.STALE));
         if (!add.force() && (isStale || voters.equals(List.of(add.id())))) {
             return Optional.of(add.id() + " runs as a cluster of its own, or its disk is stale, so it would never vote:"
-                    + " stop it. " + CHECK_DATA + ". Then move the directory away, start the node with --peers listing"
-                    + " the members and itself, and follow its log");
+                    + " stop it. " + CHECK_DATA + ". Then move the directory away, start the node with "
+                    + AS_NEW_NODE + ", and follow its log");
         }
         return members.stream()
                 .filter(each -> each.state().startsWith(ListedMember.NO_PART))
