@@ -162,7 +162,8 @@ class FaultMatrixTest {
     private static List<Violation> checkPair(int seed, int one, int other, Random random) {
         int nodes = 3 + random.nextInt(3);
         int earlyMillis = random.nextInt(4) == 0 ? random.nextInt(30) : 1_000 + random.nextInt(100);
-        // Faults end and flap at multiples of 100 ms, and the order of the lines does decide between changes at one instant.
+        // Faults end and flap at multiples of 100 ms, and the order of the lines does decide between changes at one
+        // instant.
         int gapMillis = 1 + random.nextInt(1_000);
         gapMillis += gapMillis % 100 == 0 ? 1 : 0;
         List<Integer> millis = new ArrayList<>(List.of(earlyMillis, earlyMillis + gapMillis));

@@ -115,15 +115,19 @@ class ScenarioAdviceTest {
     /** A verb and a noun, in either order. The verb decides between an action and its opposite. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            heal stop end remove repair restore reconnect up | partition link network | heal
-            start create add                                 | partition              | partition
-            drop block down kill                             | link                   | cut
-            restart recover revive restore start up          | node process           | restart
-            kill stop crash down                             | node process           | crash
-            pause freeze resume                              | node process           | pause
-            add remove                                       | node member voter      | members
-            step                                             | down                   | crash
-            step jump                                        | clock                  | jump-clock
+            heal repair restore reconnect up        | link network       | heal
+            heal stop end remove                    | partition netsplit | heal
+            start create add                        | partition          | partition
+            up                                      | split              | partition
+            drop block down kill stop remove        | link               | cut
+            restart recover revive restore start up | node process       | restart
+            kill stop crash down                    | node process       | crash
+            kill                                    | restart            | crash
+            pause freeze resume                     | node process       | pause
+            add remove                              | node member voter  | members
+            add-node fixed-link transfer            | delay              | slow-link
+            step                                    | down               | crash
+            step jump                               | clock              | jump-clock
             """)
     void actionOfTwoWordsLeadsToItsMeaning(String verbs, String nouns, String action) {
         for (String verb : verbs.split(" ", -1)) {
