@@ -86,16 +86,14 @@ final class StoreRun implements Program {
         faults.drawn.stream().distinct().forEach(kind -> verdict.traits.add("fault " + kind));
         runFor(faults.endNanos);
         views.beginTiming();
-        if (!awaitLeaderAbove(0)) {
+        if (!awaitLeaderAbove(0, listCandidates())) {
             return;
         }
         runFor(draw.between(0, draw.pick(1, 1, 3) * deployment.longestLease));
         Instance old = views.leader;
         if (old != null && views.isWell(old) && deployment.ending != Ending.NOTHING) {
-            List<Instance> heirs = deployment.instances.stream()
-                    .filter(each -> !each.equals(old) && views.isWell(each))
-                    .filter(each -> each.process.kernel.whyIneligible() == null)
-                    .toList();
+            List<Instance> heirs =
+                    listCandidates().stream().filter(each -> !each.equals(old)).toList();
             if (!heirs.isEmpty()) {
                 judgeFailover(old, heirs);
             } else if (deployment.ending == Ending.KILL) {
@@ -115,10 +113,14 @@ final class StoreRun implements Program {
         }
     }
 
-    /** Returns for how long a request whose answer was lost may still block an instance. */
+    /** Returns for how long a request whose answer was lost may still block the instance. */
+    private long countBlockedNanos(Instance instance) {
+        return Math.max(0, deployment.blockedUntil(instance) - simulation.now());
+    }
+
     private long countBlockedNanos() {
         return deployment.instances.stream()
-                .mapToLong(each -> Math.max(0, deployment.blockedUntil(each) - simulation.now()))
+                .mapToLong(this::countBlockedNanos)
                 .max()
                 .orElseThrow();
     }
@@ -131,13 +133,21 @@ final class StoreRun implements Program {
                 || deployment.instances.stream().anyMatch(each -> now < each.outageEnd + deployment.timeout);
     }
 
-    /** The bound counts from the end of the faults, and a request whose answer was lost is one until the instance gives it up. */
-    private long boundOfL1() {
-        return countBlockedNanos() + 16 * deployment.timeout + 2 * deployment.longestLease;
+    private List<Instance> listCandidates() {
+        return deployment.instances.stream()
+                .filter(each -> views.isWell(each) && each.process.kernel.whyIneligible() == null)
+                .toList();
     }
 
-    private boolean awaitLeaderAbove(long token) {
-        long deadline = simulation.now() + boundOfL1();
+    /** L1 needs one candidate that reaches the store, and none does while each waits for an answer that was lost. */
+    private long boundOfL1(List<Instance> candidates) {
+        long blocked =
+                candidates.stream().mapToLong(this::countBlockedNanos).min().orElse(0);
+        return blocked + 16 * deployment.timeout + 2 * deployment.longestLease;
+    }
+
+    private boolean awaitLeaderAbove(long token, List<Instance> candidates) {
+        long deadline = simulation.now() + boundOfL1(candidates);
         while (views.leader == null || !views.isWell(views.leader) || views.leader.process.kernel.token() <= token) {
             if (!simulation.step(deadline)) {
                 verdict.misses.add("L1: no leader");
@@ -164,7 +174,7 @@ final class StoreRun implements Program {
         long began = simulation.now();
         long token = views.highestToken;
         boolean isFaultFelt = isFaultFelt();
-        long bound = isFaultFelt ? boundOfL1() : computeFailoverBound(old);
+        long bound = isFaultFelt ? boundOfL1(heirs) : computeFailoverBound(old);
         boolean mayBeSlow = 4 * deployment.slowestAnswer > deployment.timeout || isFaultFelt;
         boolean allHear = heirs.stream().allMatch(views::getsHeartbeats);
         endLeader(old, successor);
@@ -175,7 +185,7 @@ final class StoreRun implements Program {
                 return;
             }
         }
-        if (!awaitLeaderAbove(token)) {
+        if (!awaitLeaderAbove(token, heirs)) {
             return;
         }
         verdict.traits.add(isFaultFelt ? "failover beside a fault" : "failover after " + deployment.ending);
