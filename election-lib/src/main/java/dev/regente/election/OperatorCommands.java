@@ -122,13 +122,11 @@ record OperatorCommands(ElectionConfig config, MemberOptions options, boolean ha
                     + "Keep the directory, because nobody can replace the disk of the only voter. See \"One voter\" in"
                     + " docs/library/recovery.md";
         }
-        if (!config.roster().votes(config.self())) {
-            return "Move the directory away, keep it, and start the node again";
-        }
         return (areVotersKnown
                         ? ""
                         : "If no other voter is left, list only this node in its peers, and start it again. Otherwise: ")
-                + "Move the directory away, keep it, and run " + replace();
+                + "Move the directory away, keep it, and "
+                + (config.roster().votes(config.self()) ? "run " + replace() : "start the node again");
     }
 
     private String ownAddress() {

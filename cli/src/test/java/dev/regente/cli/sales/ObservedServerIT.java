@@ -28,13 +28,10 @@ class ObservedServerIT {
             Files.delete(servers.data(1).resolve("election-term.record"));
             servers.startAgain(1);
             assertThat(servers.awaitLine(1, "All sales can be kept"))
-                    .contains("so stop it, and move its directory away too")
+                    .contains("so stop it, move its directory away too")
                     .doesNotContain("force-alone");
             servers.stop(1);
-            Path rescued = directory.resolve("rescued.db");
-            servers.run(0, fill(servers.awaitCommand(1, "backup"), "FILE", rescued));
-            Files.move(servers.data(1), directory.resolve("damaged"));
-            servers.run(0, fill(servers.awaitCommand(1, "restore"), "FILE", rescued));
+            restoreAsAdvised(servers, 1);
             servers.stop(2);
             Files.move(servers.data(2), directory.resolve("observed"));
             servers.startAgain(1);
@@ -51,7 +48,27 @@ class ObservedServerIT {
             servers.startAgain(2);
             servers.sell(2);
             servers.awaitAllSalesOn(2);
+
+            // The operator has not corrected the peers, which still list this node as an observer.
+            servers.stop(2);
+            servers.takeLines();
+            Files.delete(servers.data(2).resolve("replica-journal.journal"));
+            servers.startAgain(2);
+            assertThat(servers.awaitLine(2, "can be kept"))
+                    .contains("Start the server with only itself in --peers")
+                    .doesNotContain("observer");
+            servers.stop(2);
+            restoreAsAdvised(servers, 2);
+            servers.start(2, servers.peers(2));
+            servers.awaitAllSalesOn(2);
         }
+    }
+
+    private void restoreAsAdvised(OperatedServers servers, int id) throws Exception {
+        Path rescued = directory.resolve("rescued " + id + ".db");
+        servers.run(0, fill(servers.awaitCommand(id, "backup"), "FILE", rescued));
+        Files.move(servers.data(id), directory.resolve("damaged " + id));
+        servers.run(0, fill(servers.awaitCommand(id, "restore"), "FILE", rescued));
     }
 
     private static void sellAndStopVoter(OperatedServers servers) throws Exception {

@@ -12,6 +12,7 @@ import dev.regente.sales.replica.ReplicaLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -89,7 +90,8 @@ final class OnlyServerRecovery {
         if (readUsefulLog().isEmpty()) {
             return adviseWithoutLog();
         }
-        return "Add the log to your newest backup, BACKUP: run " + formatBackup(" --include-log --from BACKUP")
+        return adviseOnObserver() + "Add the log to your newest backup, BACKUP: run "
+                + formatBackup(" --include-log --from BACKUP")
                 + ", where FILE is a new file elsewhere. " + describeRestore() + ". Without a backup, keep the"
                 + " directory, and see " + MANUAL;
     }
@@ -106,17 +108,19 @@ final class OnlyServerRecovery {
     private String describeRestore() {
         return "Then move the directory away, keep it, and run 'regente server restore --from FILE --data "
                 + quote(data) + " --id " + config.self().number() + "'"
-                + (config.roster().voters().size() == 1 ? "" : ". Start the server with only itself in --peers")
+                + (config.roster().voters().equals(List.of(config.self()))
+                        ? ""
+                        : ". Start the server with only itself in --peers")
                 + (findObserver().isEmpty()
                         ? ""
-                        : ". An observer does not follow a restored server, so stop it, and move its directory away too");
+                        : ". An observer does not follow a restored server, so stop it, move its directory away too, and keep it");
     }
 
     private String adviseOnObserver() {
         return findObserver()
                 .map(place -> "An observer may have all sales: stop it, and run 'regente server force-alone --data DIR"
                         + " --peers " + quote(place) + "' there, where DIR is its directory. That command counts its"
-                        + " sales, and asks. Otherwise: ")
+                        + " sales, and asks. Then start it with only itself in --peers. Otherwise: ")
                 .orElse("");
     }
 
@@ -125,7 +129,10 @@ final class OnlyServerRecovery {
         Stream<String> listed = config.addresses().entrySet().stream()
                 .filter(each -> !config.roster().votes(each.getKey()))
                 .map(each -> each.getKey().number() + "=" + each.getValue());
-        return Stream.concat(listed, readStoredObservers()).findFirst();
+        // The settings of an observer that was forced may still list it as one.
+        return Stream.concat(listed, readStoredObservers())
+                .filter(place -> !place.startsWith(config.self().number() + "="))
+                .findFirst();
     }
 
     private Stream<String> readStoredObservers() {
