@@ -106,6 +106,11 @@ public final class ElectionChecks implements Checker {
             warned.remove(node);
             return;
         }
+        if (occurrence.kind() == Occurrence.Kind.NODE && isPausedBeyondLease(node, world)) {
+            // A fault that sets the clock makes the overdue timers fire in the order of their start, and the warning's
+            // is last.
+            warned.add(node);
+        }
         if (node == null || !ElectionProgram.PART.equals(occurrence.part())) {
             return;
         }
@@ -147,6 +152,13 @@ public final class ElectionChecks implements Checker {
         if (leased && extended) {
             checkNoOtherLeader(node, world);
         }
+    }
+
+    private boolean isPausedBeyondLease(NodeId node, World world) {
+        return heldTokens.containsKey(node)
+                && leases.containsKey(node)
+                && world.isPaused(node)
+                && world.localNanos(node, world.now()) - leases.get(node).untilNanos() >= 0;
     }
 
     private void checkLeaseExtension(NodeId node, ElectionNotice.LeadUntil lease, World world) {

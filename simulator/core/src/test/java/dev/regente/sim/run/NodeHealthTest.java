@@ -11,6 +11,7 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +104,23 @@ class NodeHealthTest {
     void excuseIsAsNarrowAsTheGuarantee(String property, String fault, boolean isViolation) {
         assertThat(runWithPlantedViolation(scenario("", "{ at: 1s, " + fault + " }", ""), property))
                 .hasSize(isViolation ? 1 : 0);
+    }
+
+    /** The leader is paused from 2 s to 4 s, and nobody can replace it. Its lease ends before 2.5 s. */
+    @ParameterizedTest
+    @CsvSource({"3s, '', 0", "2100ms, '', 0", "2100ms, early-warning, 1"})
+    void clockThatIsSetDuringAPauseGivesNoFalseAlarmOfAMissingWarning(String at, String without, int alarms) {
+        Scenario scenario = ScenarioYaml.read("paused", """
+                until: 5s
+                cluster: { nodes: 3, safety: tokens, settings: { without: [%s] } }
+                faults: [{ at: 2s, crash: [1, 2], silent: true }, { at: 2s, pause: 3, for: 2s }, { at: %s, drift-clock: 3, by: 0.1%% }]
+                """.formatted(without, at));
+
+        ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run();
+
+        assertThat(Stream.concat(outcome.violations().stream(), outcome.findings().stream()))
+                .filteredOn(each -> each.property().equals("warned-before-loss"))
+                .hasSize(alarms);
     }
 
     @ParameterizedTest
