@@ -11,7 +11,6 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,19 +107,17 @@ class NodeHealthTest {
 
     /** The leader is paused from 2 s to 4 s, and nobody can replace it. Its lease ends before 2.5 s. */
     @ParameterizedTest
-    @CsvSource({"3s, '', 0", "2100ms, '', 0", "2100ms, early-warning, 1"})
-    void clockThatIsSetDuringAPauseGivesNoFalseAlarmOfAMissingWarning(String at, String without, int alarms) {
+    @CsvSource({"3s, , 0", "2100ms, , 0", "2100ms, EARLY_WARNING, 1"})
+    void clockThatIsSetDuringAPauseGivesNoFalseAlarmOfAMissingWarning(String at, Rule removed, int alarms) {
         Scenario scenario = ScenarioYaml.read("paused", """
                 until: 5s
-                cluster: { nodes: 3, safety: tokens, settings: { without: [%s] } }
+                cluster: { nodes: 3, safety: tokens }
                 faults: [{ at: 2s, crash: [1, 2], silent: true }, { at: 2s, pause: 3, for: 2s }, { at: %s, drift-clock: 3, by: 0.1%% }]
-                """.formatted(without, at));
+                """.formatted(at));
 
-        ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run();
+        ElectionSystem system = new ElectionSystem(removed == null ? Set.of() : Set.of(removed));
 
-        assertThat(Stream.concat(outcome.violations().stream(), outcome.findings().stream()))
-                .filteredOn(each -> each.property().equals("warned-before-loss"))
-                .hasSize(alarms);
+        assertThat(new ScenarioRun(system, scenario).run().violations()).hasSize(alarms);
     }
 
     @ParameterizedTest
