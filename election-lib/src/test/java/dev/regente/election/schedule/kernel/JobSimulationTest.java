@@ -76,15 +76,16 @@ class JobSimulationTest {
                 assertThat(run(setup, Set.of(), seed, true)).isNull();
             }
         }
-        // The row moves back in the middle of another node's poll.
-        assertThat(run(
-                        new Setup(Mode.EXACTLY_ONCE, false, DueSlots.MAX_COUNTED, 2, true, List.of()),
-                        Set.of(),
-                        770_750,
-                        true))
-                .isNull();
         System.out.println(recreations);
         assertThat(recreations).containsOnlyKeys("leader", "follower", "new process");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"the row is recreated, 770750", "a claim is undone, 583010097"})
+    void groupMayOutbidIfASlotBecomesLateDuringItsPoll(String story, int seed) {
+        Setup setup = new Setup(Mode.EXACTLY_ONCE, false, DueSlots.MAX_COUNTED, 2, true, List.of());
+
+        assertThat(run(setup, Set.of(), seed, true)).isNull();
     }
 
     @ParameterizedTest(name = "{0}")
