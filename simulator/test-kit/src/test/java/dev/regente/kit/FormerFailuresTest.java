@@ -57,6 +57,22 @@ class FormerFailuresTest {
         draw(seed).check(new CheckedElection(Set.of()));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            longs = {
+                1629756622, // a node loses its last connection just after the network has healed, and its laps alone
+                // all arrive
+                1629766003, // such laps are held back, and arrive later
+                1629772286 // the initiator has crashed, and late acknowledgements multiply its messages
+            })
+    void furtherLapsOfAClassicRingAreNoStorm(long seed) {
+        FaultScenarios.ofNodes(3, 5)
+                .algorithm("ring")
+                .safety("classic")
+                .draw(seed)
+                .check(new CheckedElection(Set.of()));
+    }
+
     @Test
     void secondRestoreOfTheLastVoterIsAStatedException() {
         Excuses excuses = new Excuses();

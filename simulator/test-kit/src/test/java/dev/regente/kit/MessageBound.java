@@ -1,5 +1,7 @@
 package dev.regente.kit;
 
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionMessage.RingMessage;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
@@ -12,16 +14,25 @@ import java.util.Set;
 /**
  * Checks {@code messages-are-bounded}: whatever fails, n nodes send at most 60 n² messages within one timeout. A classic ring
  * may send n times as many, because it does not merge the elections that different nodes have started.
+ *
+ * <p>In a classic ring, a message that does not reach its initiator circulates for up to eight laps. So there the bound holds for
+ * first laps, and the same number again is allowed for each further lap.
  */
 final class MessageBound implements Checker {
+    private static final int MAX_LAPS = 8;
+
+    private final int nodes;
+    private final boolean isClassicRing;
     private final long timeoutNanos;
     private final long bound;
     private final Deque<Long> recent = new ArrayDeque<>();
+    private final Deque<Long> recentOfFurtherLaps = new ArrayDeque<>();
 
     MessageBound(Scenario scenario) {
-        int nodes = scenario.cluster().ids().size();
+        this.nodes = scenario.cluster().ids().size();
+        this.isClassicRing = LibrarySettings.usesClassicRing(scenario.cluster());
         this.timeoutNanos = scenario.cluster().timeoutNanos();
-        this.bound = 60L * nodes * nodes * (LibrarySettings.usesClassicRing(scenario.cluster()) ? nodes : 1);
+        this.bound = 60L * nodes * nodes * (isClassicRing ? nodes : 1);
     }
 
     @Override
@@ -31,12 +42,28 @@ final class MessageBound implements Checker {
 
     @Override
     public void after(Occurrence o, World world) {
-        o.sent().forEach(sent -> recent.add(world.now()));
-        while (!recent.isEmpty() && world.now() - recent.peek() > timeoutNanos) {
-            recent.remove();
+        for (Occurrence.Sent sent : o.sent()) {
+            boolean isFurtherLap = hasMadeALap(o.message()) || hasMadeALap(sent.message());
+            (isFurtherLap ? recentOfFurtherLaps : recent).add(world.now());
         }
-        if (recent.size() > bound) {
-            world.violation("messages-are-bounded", o.node(), recent.size() + " messages within one timeout");
+        check(recent, bound, o, world);
+        check(recentOfFurtherLaps, (MAX_LAPS - 1) * bound, o, world);
+    }
+
+    private boolean hasMadeALap(Object message) {
+        return isClassicRing
+                && message instanceof ElectionMessage election
+                && election.body() instanceof RingMessage lap
+                && lap.hopsLeft() > 0
+                && lap.hopsLeft() <= (MAX_LAPS - 1) * nodes;
+    }
+
+    private void check(Deque<Long> sent, long most, Occurrence o, World world) {
+        while (!sent.isEmpty() && world.now() - sent.peek() > timeoutNanos) {
+            sent.remove();
+        }
+        if (sent.size() > most) {
+            world.violation("messages-are-bounded", o.node(), sent.size() + " messages within one timeout");
         }
     }
 }
