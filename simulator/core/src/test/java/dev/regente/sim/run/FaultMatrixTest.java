@@ -335,6 +335,22 @@ class FaultMatrixTest {
                 .isEqualTo(isPromised ? List.of("planted") : List.of());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            loss: 0%      | { at: 1s, slow-link: 5--any, by: 15s }
+            straggle: 30% | { at: 9s, crash: 1 }
+            """)
+    void duplicatedMessageThatIsLateIsOutsideTheAssumptions(String network, String fault) {
+        ScenarioRun.Outcome outcome = run(
+                1,
+                "until: 10s\ncluster: { algorithm: ring, safety: classic, nodes: 5 }\nnetwork: { " + network + " }\n",
+                "{ at: 0s, match: any any->any, do: duplicate }",
+                fault);
+
+        assertThat(outcome.violations()).isEmpty();
+        assertThat(outcome.findings().toString()).contains("one-leader-at-a-time", " late");
+    }
+
     /** A clock that jumps makes a node start an election while another one is under way. */
     @Test
     void lateStarterIsOutsideTheAssumptionsEvenWithAPerfectDetector() {
