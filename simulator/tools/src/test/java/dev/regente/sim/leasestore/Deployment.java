@@ -141,7 +141,11 @@ final class Deployment {
         Roster alone = new Roster(List.of(new Roster.Member(instance.id, Roster.Role.VOTER, instance.priority)));
         return ElectionSettings.of(instance.id, alone, isLeased ? SafetyLevel.LEASED : SafetyLevel.TOKENS)
                 .withTimes(heartbeat, timeout, instance.lease)
-                .withLegacy(runsRelease012.test(instance.id) ? LegacyBehaviour.ofRecording(true, 12) : Set.of());
+                .withLegacy(runsRelease012(instance) ? LegacyBehaviour.ofRecording(true, 12) : Set.of());
+    }
+
+    boolean runsRelease012(Instance instance) {
+        return runsRelease012.test(instance.id);
     }
 
     /** Returns the time between two renewals, as the real store asks for it. */

@@ -63,10 +63,19 @@ class LeaseStoreViewsTest {
     @Test
     void instancesOfTwoReleasesShareARow() {
         for (int seed : Seeds.of(40, 2_000)) {
-            assertThat(StoreRun.judge(seed, node -> (node.number() + seed) % 2 == 0).misses)
-                    .as("seed %d", seed)
-                    .noneMatch(miss -> miss.matches("(S1|S2|L1|violation): .*"));
+            checkTwoReleases(seed);
         }
+    }
+
+    @Test
+    void onlyHeirOfRelease012MayWaitForTwoWholeLeases() {
+        checkTwoReleases(178951825);
+    }
+
+    private static void checkTwoReleases(int seed) {
+        assertThat(StoreRun.judge(seed, node -> (node.number() + seed) % 2 == 0).misses)
+                .as("seed %d", seed)
+                .noneMatch(miss -> miss.matches("(S1|S2|L1|violation): .*"));
     }
 
     @ParameterizedTest

@@ -143,7 +143,11 @@ final class StoreRun implements Program {
     private long boundOfL1(List<Instance> candidates) {
         long blocked =
                 candidates.stream().mapToLong(this::countBlockedNanos).min().orElse(0);
-        return blocked + 16 * deployment.timeout + 2 * deployment.longestLease;
+        // Release 0.12 does not poll while it waits for a lease. So it can wait for two in full, each after an answer
+        // of
+        // the store, and then needs a third answer.
+        long answers = candidates.stream().allMatch(deployment::runsRelease012) ? 3 * deployment.slowestAnswer : 0;
+        return blocked + answers + 16 * deployment.timeout + 2 * deployment.longestLease;
     }
 
     private boolean awaitLeaderAbove(long token, List<Instance> candidates) {
