@@ -10,7 +10,10 @@ public enum OtherDays {
     UNANSWERED,
     /** A line is similar only to sales of its own day. An equal id still counts on any day. */
     NEW,
-    /** Such lines are left out where the rest of the file suggests an overlap. */
+    /**
+     * Such lines are left out where the rest of the file suggests an overlap. They use up their sales, so an equal line
+     * of the next day may then count as new.
+     */
     RECORDED;
 
     /**

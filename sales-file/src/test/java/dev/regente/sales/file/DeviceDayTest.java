@@ -388,4 +388,30 @@ class DeviceDayTest {
 
         assertThat(servers.dates().stream().skip(before)).containsExactly("2025-07-13", lateDay);
     }
+
+    /**
+     * The answer says that the two recorded sales are the first two lines, so the third line counts as new. If the
+     * answer were true, leaving that line out would lose a sale.
+     */
+    @Test
+    @Tag("known-failure")
+    void wrongAnswerCanDoubleALaterSale() throws IOException {
+        servers.importFile(Form.TEXT, tickets("03T01:00", "03T02:00"), SHOP, SHOP);
+        Set<String> earlierIds = Set.copyOf(servers.sales.keySet());
+        List<Line> overlapping = tickets("02T01:00", "02T02:00", "03T01:00");
+        ImportedSales shop = servers.copyAnswering(OtherDays.RECORDED);
+        shop.importFile(Form.TEXT, overlapping, SHOP, SHOP);
+
+        ImportedSales repeated = shop.copyAnswering(OtherDays.NEW);
+        repeated.importFile(Form.TEXT, overlapping, SHOP, SHOP);
+        assertThat(repeated.dates())
+                .containsExactlyInAnyOrder("2025-07-01", "2025-07-01", "2025-07-02", "2025-07-02", "2025-07-02");
+
+        ImportedSales voided = shop.copyAnswering(OtherDays.NEW);
+        voided.sales.replaceAll((id, sale) ->
+                new Recorded(id, sale.date(), sale.store(), "", sale.amount(), !earlierIds.contains(id), Set.of()));
+        voided.importFile(Form.TEXT, overlapping, SHOP, SHOP);
+        voided.sales.values().removeIf(Recorded::voided);
+        assertThat(voided.dates()).containsExactlyInAnyOrder("2025-07-01", "2025-07-01", "2025-07-02", "2025-07-02");
+    }
 }

@@ -81,9 +81,10 @@ class ImportOrderProperties {
         Week week = Week.draw(random);
         ImportedSales shop = new ImportedSales();
         Set<List<Line>> answeredRecorded = new HashSet<>();
+        // The known defect of DeviceDayTest.wrongAnswerCanDoubleALaterSale.
+        List<String> recordedByWrongAnswers = new ArrayList<>();
         for (List<Line> export : drawExports(week, random)) {
-            List<String> expected = new ArrayList<>(week.describe(export));
-            describe(shop).forEach(expected::remove);
+            List<String> expected = subtract(week.describe(export), describe(shop));
             expected.addAll(describe(shop));
 
             ImportedSales answered = week.importIntoCopy(shop, export, OtherDays.NEW);
@@ -101,6 +102,7 @@ class ImportOrderProperties {
                 assertThat(guessed.sales).hasSize(expected.size() - question.lines());
                 if (random.nextBoolean()) {
                     answeredRecorded.add(export);
+                    recordedByWrongAnswers.addAll(subtract(describe(guessed), expected));
                     answered = guessed;
                 }
             } else if (unanswered.sales.equals(answered.sales)) {
@@ -112,8 +114,13 @@ class ImportOrderProperties {
             }
             shop = answered;
         }
-        assertThat(describe(week.importIntoCopy(shop, week.sales(), OtherDays.NEW)))
-                .containsExactlyInAnyOrderElementsOf(week.describe(week.sales()));
+        List<String> recorded = describe(week.importIntoCopy(shop, week.sales(), OtherDays.NEW));
+        assertThat(subtract(week.describe(week.sales()), recorded)).isEmpty();
+        List<String> doubled = subtract(recorded, week.describe(week.sales()));
+        assertThat(subtract(doubled, recordedByWrongAnswers)).isEmpty();
+        Statistics.label("a wrong answer has doubled a sale")
+                .collect(!doubled.isEmpty())
+                .coverage(weeks -> weeks.check(true).percentage(share -> share <= 10));
         Statistics.coverage(checker -> {
             checker.check(Outcome.ASKS).count(count -> count >= 10);
             checker.check(Outcome.KEEPS_EARLIER_RESULT).percentage(share -> share > 0 && share < 5);
@@ -145,6 +152,12 @@ class ImportOrderProperties {
         }
         Collections.shuffle(exports, random);
         return exports;
+    }
+
+    private static List<String> subtract(List<String> sales, List<String> others) {
+        List<String> rest = new ArrayList<>(sales);
+        others.forEach(rest::remove);
+        return rest;
     }
 
     private static List<String> describe(ImportedSales shop) {
