@@ -3,11 +3,16 @@ package dev.regente.election.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Assume;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -52,13 +57,26 @@ class ScheduledJobProperties {
 
     @Property(seed = "11", tries = 100)
     void wrongClocksNeitherRepeatSlotsNorBlockThem(@ForAll("stepsWithWrongClocks") List<Step> steps) {
-        // a store remembers four gaps
+        // Each wrong clock can use up one of the four gaps that a store remembers.
         Assume.that(steps.stream().filter(step -> Math.abs(step.skew()) > 4).count() < 4);
         Statistics.label("a clock is wrong")
                 .collect(steps.stream().anyMatch(step -> Math.abs(step.skew()) > 4))
                 .coverage(tries -> tries.check(true).percentage(share -> share >= 50));
 
-        run(steps, 1_000_000);
+        Statistics.label("a discarded gap blocks the job")
+                .collect(!runsLastSlot(steps, 1_000_000))
+                .coverage(tries -> tries.check(true).count((blocked, all) -> blocked <= 1 + all / 500));
+    }
+
+    /** Three wrong clocks leave three gaps. A late leader and one whose clock is a second behind then skip slots too. */
+    @Example
+    void fifthGapCanDisplaceTheOneThatContainsThePresent() {
+        List<Step> steps = new ArrayList<>(Collections.nCopies(24, new Step(1, 0, true, false)));
+        List.of(12, 18, 23).forEach(index -> steps.set(index, new Step(1, 3_600, true, false)));
+        steps.addAll(Collections.nCopies(4, new Step(2, 0, false, false)));
+        steps.addAll(List.of(new Step(1, 3, true, false), new Step(1, -1, true, false)));
+
+        assertThat(runsLastSlot(steps, 1_000_000)).isFalse();
     }
 
     @Property(seed = "7", tries = 300)
@@ -67,11 +85,13 @@ class ScheduledJobProperties {
         Statistics.label("a leader dies in its work")
                 .collect(steps.stream().anyMatch(step -> step.leads() && step.dies()))
                 .coverage(tries -> tries.check(true).percentage(share -> share >= 30));
-        run(steps, 20);
+        assertThat(runsLastSlot(steps, 20)).isTrue();
     }
 
-    private static void run(List<Step> steps, long start) {
+    /** Checks that no slot runs twice, and that the last one is missed only after a fifth gap, and with a report. */
+    private static boolean runsLastSlot(List<Step> steps, long start) {
         JobCluster nodes = new JobCluster(Duration.ofSeconds(10));
+        Set<List<Object>> gaps = new HashSet<>();
         long token = 1;
         long now = start;
         nodes.lead(1, token);
@@ -85,11 +105,20 @@ class ScheduledJobProperties {
                 nodes.interruptWork(step.node());
             }
             nodes.at(now + step.skew()).poll(step.node());
+            nodes.store.rows.entrySet().stream()
+                    .filter(row -> row.getKey().endsWith("-end"))
+                    .forEach(
+                            row -> gaps.add(List.of(row.getKey(), row.getValue().time())));
         }
         nodes.lead(3, ++token);
         nodes.interruptWork(0).at(now + 10).poll(3);
         List<String> slots = nodes.ran.stream().map(line -> line.split(" ")[1]).toList();
         assertThat(slots).doesNotHaveDuplicates();
-        assertThat(slots).contains(Long.toString((now + 10) / 10 * 10));
+        if (slots.contains(Long.toString((now + 10) / 10 * 10))) {
+            return true;
+        }
+        assertThat(gaps).as("the gaps before a missed last slot").hasSizeGreaterThan(4);
+        assertThat(nodes.jobs.get(3).whyNotRunning().orElseThrow()).contains("will not run until after");
+        return false;
     }
 }
