@@ -42,6 +42,7 @@ class LeaseStoreViewsTest {
                     .as("runs with %s", excuse)
                     .isLessThanOrEqualTo(2 + (int) (excuse.mostPercent * SEEDS.length / 100));
         }
+        assertThat(counts.getOrDefault("open read of a connected heir", 0)).isLessThanOrEqualTo(2 + SEEDS.length / 100);
         assertThat(counts.get("rest")).isGreaterThan(SEEDS.length * 9 / 10);
         for (String trait : List.of(
                 "ALL connections",
@@ -107,7 +108,10 @@ class LeaseStoreViewsTest {
 
     @ParameterizedTest
     @ValueSource(
-            ints = {254, 2675, 4139, 7555, 7966, 9278, 10601, 12870, 15378, 34401, 576138031, 700010072, 700170789})
+            ints = {
+                254, 2675, 4139, 7555, 7966, 9278, 10601, 12870, 15378, 34401, 541226568, 576138031, 700010072,
+                700170789
+            })
     void seedThatFoundADefectPasses(int seed) {
         assertThat(StoreRun.judge(seed).misses).isEmpty();
     }

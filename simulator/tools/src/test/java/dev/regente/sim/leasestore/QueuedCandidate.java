@@ -100,6 +100,10 @@ final class QueuedCandidate implements Kernel<ElectionMessage>, Host<ElectionMes
         }
     }
 
+    boolean awaitsAnswer() {
+        return !queue.isEmpty();
+    }
+
     private ChangeRow openRequest() {
         return (ChangeRow) queue.element().body();
     }

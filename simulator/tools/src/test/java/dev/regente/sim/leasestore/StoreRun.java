@@ -178,9 +178,12 @@ final class StoreRun implements Program {
         long began = simulation.now();
         long token = views.highestToken;
         boolean isFaultFelt = isFaultFelt();
-        long bound = isFaultFelt ? boundOfL1(heirs) : computeFailoverBound(old);
+        long bound = isFaultFelt ? boundOfL1(heirs) : computeFailoverBound(old, heirs);
         boolean mayBeSlow = 4 * deployment.slowestAnswer > deployment.timeout || isFaultFelt;
         boolean allHear = heirs.stream().allMatch(views::getsHeartbeats);
+        if (endsInCrash() && isConnected() && !isFaultFelt && hasOpenRead(heirs)) {
+            verdict.traits.add("open read of a connected heir");
+        }
         endLeader(old, successor);
         if (isTransfer) {
             runFor(2 * MILLI);
@@ -224,13 +227,15 @@ final class StoreRun implements Program {
     }
 
     /** Returns the manual's time for a failover, plus its requests and turns. */
-    private long computeFailoverBound(Instance old) {
+    private long computeFailoverBound(Instance old, List<Instance> heirs) {
+        // A connected heir reads as soon as it loses the leader, unless it has an open read, as just after its start.
+        boolean readsAtOnce = isConnected() && !(endsInCrash() && hasOpenRead(heirs));
         long silence = deployment.connections == Connections.NONE ? 0 : deployment.timeout;
         // A node whose own leadership has just ended polls after one timeout.
-        long poll = isConnected() ? 0 : Math.max(deployment.longestLease / 3, deployment.timeout) + silence;
+        long poll = readsAtOnce ? 0 : Math.max(deployment.longestLease / 3, deployment.timeout) + silence;
         long lease = isConnected() && !deployment.isLeased ? 0 : old.lease;
         // A poll counts from the answer to the read before it, which may have just missed the last renewal.
-        long openRead = endsInCrash() && !isConnected() ? deployment.slowestAnswer : 0;
+        long openRead = endsInCrash() && !readsAtOnce ? deployment.slowestAnswer : 0;
         long wait =
                 switch (deployment.ending) {
                     case KILL -> lease;
@@ -239,6 +244,10 @@ final class StoreRun implements Program {
                     default -> 3 * deployment.slowestAnswer;
                 };
         return withDrift(openRead + poll + wait + 3 * deployment.slowestAnswer + deployment.timeout / 4 + 20 * MILLI);
+    }
+
+    private static boolean hasOpenRead(List<Instance> heirs) {
+        return heirs.stream().anyMatch(each -> each.process.awaitsAnswer());
     }
 
     /** Nobody may lead, so the survivors must come to name nobody, and keep to that. */
