@@ -90,6 +90,8 @@ final class EditedCluster {
     boolean foundsOnlyWithAll;
     /** The machines whose settings declare each new disk a replacement, even if they have lost nothing. */
     Set<Integer> declaresReplacement = Set.of();
+    /** The machines that all lists of peers name as observers. */
+    Set<Integer> observers = Set.of();
     /** How many reports have arrived. */
     long reports;
 

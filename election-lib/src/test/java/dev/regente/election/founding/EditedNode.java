@@ -75,7 +75,8 @@ final class EditedNode {
         id = EditedCluster.toId(machine);
         disk = cluster.disks.get(machine);
         List<Member> members = peers.stream()
-                .map(each -> EditedCluster.member(each, Roster.Role.VOTER))
+                .map(each -> EditedCluster.member(
+                        each, cluster.observers.contains(each) ? Roster.Role.OBSERVER : Roster.Role.VOTER))
                 .toList();
         Roster roster = new Configuration(0, 0, members).toRoster(id);
         ElectionSettings usual = ElectionSettings.of(id, roster, SafetyLevel.LEASED);

@@ -22,7 +22,7 @@ final class Application implements ElectionMetrics {
     /** Null while the election is being built. */
     volatile Election election;
 
-    private final Machine machine;
+    final Machine machine;
     private final Cluster cluster;
     private final Judge judge;
     private volatile Lead elected;

@@ -158,9 +158,12 @@ final class Cluster {
             each.setEligibility(Eligibility.eligible());
             each.attached.heard.clear();
         }
-        long millis = judge.await("all name one leader after healing", () -> names.stream()
-                .flatMap(election -> findDisagreement(election).stream())
-                .findFirst());
+        long millis = judge.await("all name one leader after healing", () -> {
+            judge.guard(() -> MemberOperations.rejoinIfLeftBehind(this));
+            return names.stream()
+                    .flatMap(election -> findDisagreement(election).stream())
+                    .findFirst();
+        });
         judge.count("seconds until all agreed", millis < 5_000 ? "0 to 5" : millis < 20_000 ? "5 to 20" : "more");
         if (settings.canChangeMembers()) {
             awaitMembers();

@@ -51,6 +51,7 @@ final class Machine {
     volatile boolean joins;
     volatile boolean replacesDisk;
     volatile boolean hasLostDisk;
+    volatile boolean isLeftBehind;
 
     private final Cluster cluster;
     private final Settings settings;
