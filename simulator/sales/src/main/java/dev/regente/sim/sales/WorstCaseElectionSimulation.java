@@ -11,6 +11,7 @@ import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
@@ -55,6 +56,8 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
     private long requests;
     private long values;
     private long lastRequest;
+    /** Whether a message has straggled since the last token was granted. */
+    private boolean hasStraggled;
 
     WorstCaseElectionSimulation(int nodes, Set<ReplicaRule> removed, RandomWorkload mix) {
         this(nodes, removed, mix, Scenario.Cluster.DEFAULT);
@@ -123,7 +126,9 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
     /** Checks at the end that all nodes have converged in the fault-free phase. */
     private final class ConvergenceChecker implements Checker {
         @Override
-        public void after(dev.regente.sim.core.Occurrence occurrence, World seen) {}
+        public void after(Occurrence occurrence, World seen) {
+            hasStraggled |= occurrence.sent().stream().anyMatch(each -> each.fate() == Occurrence.Fate.STRAGGLES);
+        }
 
         @Override
         public void atEnd(World seen) {
@@ -270,6 +275,7 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
      */
     private void giveToken(Simulation sim, long token, NodeId node) {
         highest = Math.max(highest, token);
+        hasStraggled = false;
         sim.ask(holders.computeIfAbsent(token, unused -> node), PART, new ReplicaRequest.Lead(token));
     }
 
@@ -313,9 +319,22 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
         NodeId last = pickRandomNode();
         sim.at(sim.now() + SECOND, s -> giveToken(s, highest + 1, chooseVotingNode(s, last)));
         sim.at(sim.now() + 3 * SECOND, s -> {
-            propose(s, holders.get(highest), ++values);
-            lastRequest = requests;
+            NodeId holder = holders.get(highest);
+            if (hasStraggled
+                    && s.isUp(holder)
+                    && !s.kernel(holder, PART, ReplicaKernel.class).isServing()) {
+                // Late messages outlast the faults, and can make a leader give up. A real election then tries again.
+                giveToken(s, highest + 1, holder);
+                s.at(s.now() + SECOND, this::sendLastProposal);
+            } else {
+                sendLastProposal(s);
+            }
         });
+    }
+
+    private void sendLastProposal(Simulation sim) {
+        propose(sim, holders.get(highest), ++values);
+        lastRequest = requests;
     }
 
     /**

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.kit.FaultScenario;
 import dev.regente.kit.Observation;
+import dev.regente.sim.core.Conditions;
+import dev.regente.sim.core.Latency;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import java.time.Duration;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -40,6 +43,16 @@ class ReplicaProperties {
         return SalesScenarios.generated("replicas")
                 .lasting(Duration.ofSeconds(5))
                 .set("workload.app=mixed", "until=" + until + "ns");
+    }
+
+    @Example
+    void leaderThatGivesUpAfterLateMessagesGetsAnotherToken() {
+        Conditions.Network straggling =
+                new Conditions.Network(new Latency.Uniform(200_000, 2_000_000), 0, 0, 100_000, 2_500_000_000L, true);
+        GeneratedRun.check(
+                new ReplicaSystem(),
+                SalesScenarios.replicas("mixed", 3, 58)
+                        .with(straggling, Conditions.Clocks.PERFECT, Conditions.Storage.NORMAL));
     }
 
     @Property(tries = 2, shrinking = ShrinkingMode.OFF)
