@@ -120,7 +120,7 @@ public final class PlaygroundPage {
                 List.of(
                         ViewerPage.escapeHtml(title),
                         head,
-                        ViewerPage.readResource("playground.css") + ViewerPage.readResource("textbook.css"),
+                        ViewerPage.readMinifiedStyle("playground.css") + ViewerPage.readMinifiedStyle("textbook.css"),
                         ViewerPage.escapeHtml(token),
                         gzipAndEncode(scenarios.toString()),
                         gzipAndEncode(ViewerPage.renderWithoutTrace()),

@@ -125,6 +125,11 @@ public final class ViewerPage implements AutoCloseable {
         return Resources.readText(ViewerPage.class, name);
     }
 
+    /** Reads a style sheet, and removes its indentation and the comments that fill a line. */
+    static String readMinifiedStyle(String name) {
+        return readResource(name).replaceAll("(?m)^/\\*[^*]*\\*/\\R|^ +", "");
+    }
+
     /**
      * Reads a script, and removes its indentation, empty lines and comments. That makes it about a seventh smaller. Two
      * slashes between spaces always begin a comment, so no string of a script may contain them.
