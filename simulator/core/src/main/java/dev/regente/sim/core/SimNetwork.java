@@ -126,6 +126,7 @@ final class SimNetwork {
         simulation.queue.add(sent, arrival);
         if (verdict.action() == Interceptor.Action.DUPLICATE) {
             simulation.queue.add(newMessage(link, part, message, number, count), arrival + drawLatency(link, network));
+            simulation.occurrence.hasLateDuplicate |= fate == Occurrence.Fate.STRAGGLES || verdict.nanos() > 0;
             return Occurrence.Fate.DOUBLED;
         }
         if (fate == Occurrence.Fate.DOUBLED) {

@@ -351,6 +351,25 @@ class FaultMatrixTest {
         assertThat(outcome.findings().toString()).contains("one-leader-at-a-time", " late");
     }
 
+    @Test
+    void duplicatedMessageThatIsOnTimeIsNoExcuse() {
+        Checker planted = (occurrence, world) -> {
+            if (world.now() > 2_000_000_000L) {
+                world.violation("one-leader-at-a-time", occurrence.node(), "planted");
+            }
+        };
+
+        ScenarioRun.Outcome outcome =
+                new ScenarioRun(ScenarioYaml.read("matrix", """
+                        until: 3s
+                        cluster: { algorithm: bully, safety: classic, nodes: 3 }
+                        network: { straggle: 1ppm }
+                        faults: [{ at: 0s, match: any any->any, do: duplicate }]
+                        """)).run(Choices.seeded(1), List.of(planted));
+
+        assertThat(outcome.violations()).extracting(Violation::detail).containsExactly("planted");
+    }
+
     /** A clock that jumps makes a node start an election while another one is under way. */
     @Test
     void lateStarterIsOutsideTheAssumptionsEvenWithAPerfectDetector() {
