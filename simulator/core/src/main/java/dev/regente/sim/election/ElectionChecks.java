@@ -106,9 +106,9 @@ public final class ElectionChecks implements Checker {
             warned.remove(node);
             return;
         }
-        if (occurrence.kind() == Occurrence.Kind.NODE && isPausedBeyondLease(node, world)) {
-            // A fault that sets the clock makes the overdue timers fire in the order of their start, and the warning's
-            // is last.
+        boolean setsClock = occurrence.kind() == Occurrence.Kind.NODE && occurrence.change() == Occurrence.Change.NONE;
+        if (setsClock && isPausedBeyondLease(node, world)) {
+            // The overdue timers then fire in the order of their start, and the warning's is last.
             warned.add(node);
         }
         if (node == null || !ElectionProgram.PART.equals(occurrence.part())) {

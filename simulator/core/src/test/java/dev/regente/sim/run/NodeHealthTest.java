@@ -107,13 +107,19 @@ class NodeHealthTest {
 
     /** The leader is paused from 2 s to 4 s, and nobody can replace it. Its lease ends before 2.5 s. */
     @ParameterizedTest
-    @CsvSource({"3s, , 0", "2100ms, , 0", "2100ms, EARLY_WARNING, 1"})
-    void clockThatIsSetDuringAPauseGivesNoFalseAlarmOfAMissingWarning(String at, Rule removed, int alarms) {
+    @CsvSource(delimiter = '|', textBlock = """
+            at: 3s, drift-clock: 3, by: 0.1%     |               | 0
+            at: 2100ms, drift-clock: 3, by: 0.1% |               | 0
+            at: 2100ms, drift-clock: 3, by: 0.1% | EARLY_WARNING | 1
+            at: 3s, slow-node: 3, by: 1ms        |               | 0
+            at: 3s, slow-node: 3, by: 1ms        | EARLY_WARNING | 1
+            """)
+    void clockThatIsSetDuringAPauseGivesNoFalseAlarmOfAMissingWarning(String fault, Rule removed, int alarms) {
         Scenario scenario = ScenarioYaml.read("paused", """
                 until: 5s
                 cluster: { nodes: 3, safety: tokens }
-                faults: [{ at: 2s, crash: [1, 2], silent: true }, { at: 2s, pause: 3, for: 2s }, { at: %s, drift-clock: 3, by: 0.1%% }]
-                """.formatted(at));
+                faults: [{ at: 2s, crash: [1, 2], silent: true }, { at: 2s, pause: 3, for: 2s }, { %s }]
+                """.formatted(fault));
 
         ElectionSystem system = new ElectionSystem(removed == null ? Set.of() : Set.of(removed));
 
