@@ -29,6 +29,7 @@ public final class ReplicaSystem implements SystemUnderTest {
             throw new ScenarioException("workload.app must be one of " + RandomWorkload.ALL.keySet() + ", not "
                     + scenario.workload().app());
         }
-        return new WorstCaseElectionSimulation(scenario.cluster().ids().size(), Set.of(), mix, scenario.cluster());
+        return new WorstCaseElectionSimulation(
+                scenario.cluster().ids().size(), Set.of(), mix, scenario.cluster(), scenario.network());
     }
 }

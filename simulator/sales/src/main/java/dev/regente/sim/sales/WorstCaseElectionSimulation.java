@@ -7,10 +7,12 @@ import dev.regente.election.kernel.Value;
 import dev.regente.sales.replica.Position;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
+import dev.regente.sales.replica.ReplicaNotice;
 import dev.regente.sales.replica.ReplicaRequest;
 import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
@@ -46,6 +48,7 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
     private final Set<ReplicaRule> removed;
     private final RandomWorkload mix;
     private final boolean predatesRelease010;
+    private final boolean mayStragglePastTimeout;
     private final ReplicaChecker checker = new ReplicaChecker();
     private final Map<Long, NodeId> holders = new TreeMap<>();
     private final Set<NodeId> failed = new TreeSet<>();
@@ -58,18 +61,28 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
     private long lastRequest;
     /** Whether a message has straggled since the last token was granted. */
     private boolean hasStraggled;
+    /** Whether the holder of the last token has run out of time to open its term, after late messages. */
+    private boolean hasGivenUp;
+
+    private boolean hasGrantedAnotherToken;
 
     WorstCaseElectionSimulation(int nodes, Set<ReplicaRule> removed, RandomWorkload mix) {
-        this(nodes, removed, mix, Scenario.Cluster.DEFAULT);
+        this(nodes, removed, mix, Scenario.Cluster.DEFAULT, mix.network());
     }
 
-    WorstCaseElectionSimulation(int nodes, Set<ReplicaRule> removed, RandomWorkload mix, Scenario.Cluster cluster) {
+    WorstCaseElectionSimulation(
+            int nodes,
+            Set<ReplicaRule> removed,
+            RandomWorkload mix,
+            Scenario.Cluster cluster,
+            Conditions.Network network) {
         this.roster = Roster.of(nodes);
         this.config = new ReplicaConfig(
                 new ReplicaConfig.Timing(20 * MILLI, 100 * MILLI, SECOND, SECOND / 2, SECOND / 2, SECOND, SECOND),
                 new ReplicaConfig.Limits(mix.batch(), 1_000, 64, 2, 64, 20, 2, 200),
                 cluster.fixedResend());
         this.predatesRelease010 = LibrarySettings.predatesRelease010(cluster);
+        this.mayStragglePastTimeout = network.stragglerNanos() > config.timing().fetch();
         this.removed = removed;
         this.mix = mix;
         this.stepsLeft = mix.steps();
@@ -128,6 +141,9 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
         @Override
         public void after(Occurrence occurrence, World seen) {
             hasStraggled |= occurrence.sent().stream().anyMatch(each -> each.fate() == Occurrence.Fate.STRAGGLES);
+            hasGivenUp |= hasStraggled
+                    && mayStragglePastTimeout
+                    && occurrence.notices().contains(new ReplicaNotice.NotServing(highest, "cannot-open"));
         }
 
         @Override
@@ -276,6 +292,7 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
     private void giveToken(Simulation sim, long token, NodeId node) {
         highest = Math.max(highest, token);
         hasStraggled = false;
+        hasGivenUp = false;
         sim.ask(holders.computeIfAbsent(token, unused -> node), PART, new ReplicaRequest.Lead(token));
     }
 
@@ -319,17 +336,20 @@ final class WorstCaseElectionSimulation implements Program, SystemRun {
         NodeId last = pickRandomNode();
         sim.at(sim.now() + SECOND, s -> giveToken(s, highest + 1, chooseVotingNode(s, last)));
         sim.at(sim.now() + 3 * SECOND, s -> {
-            NodeId holder = holders.get(highest);
-            if (hasStraggled
-                    && s.isUp(holder)
-                    && !s.kernel(holder, PART, ReplicaKernel.class).isServing()) {
+            if (hasGivenUp) {
                 // Late messages outlast the faults, and can make a leader give up. A real election then tries again.
-                giveToken(s, highest + 1, holder);
+                hasGrantedAnotherToken = true;
+                giveToken(s, highest + 1, holders.get(highest));
                 s.at(s.now() + SECOND, this::sendLastProposal);
             } else {
                 sendLastProposal(s);
             }
         });
+    }
+
+    /** Returns whether the fault-free phase needed a second token. */
+    boolean hasGrantedAnotherToken() {
+        return hasGrantedAnotherToken;
     }
 
     private void sendLastProposal(Simulation sim) {

@@ -137,6 +137,50 @@ class ReplicaMutantsTest {
         assertThat(violations(Set.of(), RandomWorkload.RETURNS, 137_744_040)).isEmpty();
     }
 
+    @Test
+    void stormsRarelyNeedAnotherTokenAfterTheFaults() {
+        int[] seeds = Seeds.of(3, 100);
+        int granted = 0;
+        for (RandomWorkload storm : RandomWorkload.ALL.values()) {
+            for (long seed : seeds) {
+                WorstCaseElectionSimulation election = new WorstCaseElectionSimulation(NODES, Set.of(), storm);
+                assertThat(runToEnd(election, storm, seed, 0))
+                        .as("seed %d", seed)
+                        .isEmpty();
+                granted += election.hasGrantedAnotherToken() ? 1 : 0;
+            }
+        }
+        System.out.println(granted + " of " + seeds.length * RandomWorkload.ALL.size() + " runs needed another token");
+        assertThat(granted).isLessThanOrEqualTo(2 + seeds.length / 20);
+    }
+
+    /** The late messages of this storm are too short to make a leader give up. */
+    @Test
+    void lastLeaderThatCannotOpenItsTermViolatesProgress() {
+        RandomWorkload storm = RandomWorkload.LATE_FETCHES;
+
+        assertThat(runToEnd(new WorstCaseElectionSimulation(NODES, Set.of(), storm), storm, 1, 1_200_000_000))
+                .extracting(Violation::property)
+                .contains("Progress");
+    }
+
+    /** Runs with all checks, and drops the promises of the first {@code deafNanos} after the last token. */
+    private static List<Violation> runToEnd(
+            WorstCaseElectionSimulation election, RandomWorkload storm, long seed, long deafNanos) {
+        Simulation simulation =
+                new Simulation(Conditions.calm(NODES).with(storm.network()), election, Choices.unrecorded(seed));
+        election.checkers().forEach(simulation::watch);
+        election.workload(simulation);
+        long deafFrom = election.runEndNanos() - WorstCaseElectionSimulation.FAULT_FREE_NANOS + 1_000_000_000;
+        simulation.intercept((from, to, type, message) -> message instanceof ReplicaMessage.Promised
+                        && simulation.now() >= deafFrom
+                        && simulation.now() < deafFrom + deafNanos
+                ? Interceptor.Verdict.DROP
+                : Interceptor.Verdict.PASS);
+        simulation.run(election.runEndNanos());
+        return simulation.violations();
+    }
+
     private static List<Violation> violations(Set<ReplicaRule> removed, RandomWorkload storm, long seed) {
         WorstCaseElectionSimulation election = new WorstCaseElectionSimulation(NODES, removed, storm);
         Simulation simulation =
