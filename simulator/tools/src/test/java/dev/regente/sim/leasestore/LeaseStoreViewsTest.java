@@ -2,12 +2,14 @@ package dev.regente.sim.leasestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sim.leasestore.Verdict.Allowance;
 import dev.regente.sim.leasestore.Verdict.Excuse;
 import dev.regente.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,8 +28,10 @@ class LeaseStoreViewsTest {
     void everyInstanceKnowsWhoLeads() {
         List<String> misses = new ArrayList<>();
         Map<String, Integer> counts = new TreeMap<>();
+        List<Verdict> verdicts = new ArrayList<>();
         for (int seed : SEEDS) {
             Verdict verdict = StoreRun.judge(seed);
+            verdicts.add(verdict);
             if (!verdict.misses.isEmpty()) {
                 misses.add("seed " + seed + ": " + verdict.misses + " with " + verdict.traits);
             }
@@ -42,7 +46,7 @@ class LeaseStoreViewsTest {
                     .as("runs with %s", excuse)
                     .isLessThanOrEqualTo(2 + (int) (excuse.mostPercent * SEEDS.length / 100));
         }
-        assertThat(counts.getOrDefault("open read of a connected heir", 0)).isLessThanOrEqualTo(2 + SEEDS.length / 100);
+        checkAllowancesAreRare(verdicts, Allowance.values());
         assertThat(counts.get("rest")).isGreaterThan(SEEDS.length * 9 / 10);
         for (String trait : List.of(
                 "ALL connections",
@@ -63,20 +67,37 @@ class LeaseStoreViewsTest {
 
     @Test
     void instancesOfTwoReleasesShareARow() {
-        for (int seed : Seeds.of(40, 2_000)) {
-            checkTwoReleases(seed);
-        }
+        checkAllowancesAreRare(
+                IntStream.of(Seeds.of(40, 2_000))
+                        .mapToObj(LeaseStoreViewsTest::checkTwoReleases)
+                        .toList(),
+                Allowance.SECOND_WAIT);
     }
 
     @Test
     void onlyHeirOfRelease012MayWaitForTwoWholeLeases() {
-        checkTwoReleases(178951825);
+        assertThat(checkTwoReleases(178951825).allowances).contains(Allowance.SECOND_WAIT);
     }
 
-    private static void checkTwoReleases(int seed) {
-        assertThat(StoreRun.judge(seed, node -> (node.number() + seed) % 2 == 0).misses)
-                .as("seed %d", seed)
-                .noneMatch(miss -> miss.matches("(S1|S2|L1|violation): .*"));
+    private static Verdict checkTwoReleases(int seed) {
+        Verdict verdict = StoreRun.judge(seed, node -> (node.number() + seed) % 2 == 0);
+        assertThat(verdict.misses).as("seed %d", seed).noneMatch(miss -> miss.matches("(S1|S2|L1|violation): .*"));
+        return verdict;
+    }
+
+    private static void checkAllowancesAreRare(List<Verdict> verdicts, Allowance... allowances) {
+        for (Allowance allowance : allowances) {
+            long runs = verdicts.stream()
+                    .filter(each -> each.allowances.contains(allowance))
+                    .count();
+            System.out.println(runs + " of " + verdicts.size() + " runs need " + allowance);
+            assertThat(runs).as("runs with %s", allowance).isLessThanOrEqualTo(2 + verdicts.size() / 2_000);
+        }
+    }
+
+    @Test
+    void storeThatNeverAnswersMissesTheBoundOfL1() {
+        assertThat(StoreRun.judgeWithDeafStore(1).misses).contains("L1: no leader");
     }
 
     @ParameterizedTest
@@ -98,6 +119,7 @@ class LeaseStoreViewsTest {
         "430, LAST_WRITE_READ_LATE",
         "700078980, LAST_WRITE_READ_LATE",
         "585, OTHER_SUCCESSOR",
+        "992652448, NOMINEE_WAITS_FOR_LEASE",
         "959, RING_WAITS_FOR_LAP",
         "700096742, SECOND_POLL"
     })
@@ -110,7 +132,7 @@ class LeaseStoreViewsTest {
     @ValueSource(
             ints = {
                 254, 2675, 4139, 7555, 7966, 9278, 10601, 12870, 15378, 34401, 541226568, 576138031, 700010072,
-                700170789
+                700170789, 992664763
             })
     void seedThatFoundADefectPasses(int seed) {
         assertThat(StoreRun.judge(seed).misses).isEmpty();

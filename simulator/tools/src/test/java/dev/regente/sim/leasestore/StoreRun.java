@@ -9,6 +9,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
+import dev.regente.sim.core.Interceptor;
 import dev.regente.sim.core.Latency;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
@@ -17,6 +18,7 @@ import dev.regente.sim.election.SimulatedLeaseStore;
 import dev.regente.sim.leasestore.Deployment.Connections;
 import dev.regente.sim.leasestore.Deployment.Ending;
 import dev.regente.sim.leasestore.Deployment.Instance;
+import dev.regente.sim.leasestore.Verdict.Allowance;
 import dev.regente.sim.leasestore.Verdict.Excuse;
 import java.util.List;
 import java.util.function.Predicate;
@@ -48,12 +50,23 @@ final class StoreRun implements Program {
     }
 
     static Verdict judge(long seed, Predicate<NodeId> runsRelease012) {
-        StoreRun run = new StoreRun(seed, runsRelease012);
-        run.verdict.traits.addAll(run.deployment.traits());
-        run.runPhases();
-        run.views.endTiming();
-        run.simulation.violations().forEach(each -> run.verdict.misses.add("violation: " + each));
-        return run.verdict;
+        return new StoreRun(seed, runsRelease012).judge();
+    }
+
+    /** Plants a defect that the bounds do not know of: no request reaches the store. */
+    static Verdict judgeWithDeafStore(long seed) {
+        StoreRun run = new StoreRun(seed, node -> false);
+        run.simulation.intercept((from, to, type, message) ->
+                to.equals(run.deployment.store) ? Interceptor.Verdict.DROP : Interceptor.Verdict.PASS);
+        return run.judge();
+    }
+
+    private Verdict judge() {
+        verdict.traits.addAll(deployment.traits());
+        runPhases();
+        views.endTiming();
+        simulation.violations().forEach(each -> verdict.misses.add("violation: " + each));
+        return verdict;
     }
 
     /** Allows for clocks that are off by 1 %. */
@@ -143,18 +156,23 @@ final class StoreRun implements Program {
     private long boundOfL1(List<Instance> candidates) {
         long blocked =
                 candidates.stream().mapToLong(this::countBlockedNanos).min().orElse(0);
-        // Release 0.12 does not poll while it waits for a lease. So it can wait for two in full, each after an answer
-        // of
-        // the store, and then needs a third answer.
-        long answers = candidates.stream().allMatch(deployment::runsRelease012) ? 3 * deployment.slowestAnswer : 0;
-        return blocked + answers + 16 * deployment.timeout + 2 * deployment.longestLease;
+        return blocked + 16 * deployment.timeout + 2 * deployment.longestLease;
     }
 
     private boolean awaitLeaderAbove(long token, List<Instance> candidates) {
         long deadline = simulation.now() + boundOfL1(candidates);
+        boolean isElected = stepUntilLeaderAbove(token, deadline);
+        if (!isElected && !candidates.isEmpty() && candidates.stream().allMatch(deployment::runsRelease012)) {
+            verdict.allowances.add(Allowance.SECOND_WAIT);
+            isElected = stepUntilLeaderAbove(token, deadline + 3 * deployment.slowestAnswer);
+        }
+        verdict.demand(isElected, "L1: no leader");
+        return isElected;
+    }
+
+    private boolean stepUntilLeaderAbove(long token, long deadline) {
         while (views.leader == null || !views.isWell(views.leader) || views.leader.process.kernel.token() <= token) {
             if (!simulation.step(deadline)) {
-                verdict.misses.add("L1: no leader");
                 return false;
             }
         }
@@ -178,12 +196,10 @@ final class StoreRun implements Program {
         long began = simulation.now();
         long token = views.highestToken;
         boolean isFaultFelt = isFaultFelt();
-        long bound = isFaultFelt ? boundOfL1(heirs) : computeFailoverBound(old, heirs);
+        long bound = isFaultFelt ? boundOfL1(heirs) : computeFailoverBound(old, isConnected());
         boolean mayBeSlow = 4 * deployment.slowestAnswer > deployment.timeout || isFaultFelt;
         boolean allHear = heirs.stream().allMatch(views::getsHeartbeats);
-        if (endsInCrash() && isConnected() && !isFaultFelt && hasOpenRead(heirs)) {
-            verdict.traits.add("open read of a connected heir");
-        }
+        boolean hasOpenRead = heirs.stream().anyMatch(each -> each.process.awaitsAnswer());
         endLeader(old, successor);
         if (isTransfer) {
             runFor(2 * MILLI);
@@ -197,6 +213,10 @@ final class StoreRun implements Program {
         }
         verdict.traits.add(isFaultFelt ? "failover beside a fault" : "failover after " + deployment.ending);
         long took = simulation.now() - began;
+        if (took > bound && endsInCrash() && isConnected() && deployment.isLeased && !isFaultFelt && hasOpenRead) {
+            verdict.allowances.add(Allowance.OPEN_READ);
+            bound = computeFailoverBound(old, false);
+        }
         if (took > bound && endsInCrash() && isConnected() && !deployment.isLeased && !allHear) {
             verdict.excuses.add(Excuse.NOMINEE_WAITS_FOR_LEASE);
             bound += withDrift(old.lease);
@@ -227,9 +247,7 @@ final class StoreRun implements Program {
     }
 
     /** Returns the manual's time for a failover, plus its requests and turns. */
-    private long computeFailoverBound(Instance old, List<Instance> heirs) {
-        // A connected heir reads as soon as it loses the leader, unless it has an open read, as just after its start.
-        boolean readsAtOnce = isConnected() && !(endsInCrash() && hasOpenRead(heirs));
+    private long computeFailoverBound(Instance old, boolean readsAtOnce) {
         long silence = deployment.connections == Connections.NONE ? 0 : deployment.timeout;
         // A node whose own leadership has just ended polls after one timeout.
         long poll = readsAtOnce ? 0 : Math.max(deployment.longestLease / 3, deployment.timeout) + silence;
@@ -246,14 +264,10 @@ final class StoreRun implements Program {
         return withDrift(openRead + poll + wait + 3 * deployment.slowestAnswer + deployment.timeout / 4 + 20 * MILLI);
     }
 
-    private static boolean hasOpenRead(List<Instance> heirs) {
-        return heirs.stream().anyMatch(each -> each.process.awaitsAnswer());
-    }
-
     /** Nobody may lead, so the survivors must come to name nobody, and keep to that. */
     private void judgeKillWithoutHeir(Instance old) {
         endLeader(old, null);
-        runFor(3 * deployment.longestLease + 4 * deployment.timeout);
+        runFor(countBlockedNanos() + 3 * deployment.longestLease + 4 * deployment.timeout);
         if (views.leader != null) {
             // A pause had put off the end of a step-down.
             return;
@@ -285,6 +299,10 @@ final class StoreRun implements Program {
         for (int i = 0; i < well.size(); i++) {
             long sent = well.get(i).process.requests - requests[i];
             long most = computeMostRequests(well.get(i), window);
+            if (sent > most && most > 0 && !well.get(i).equals(views.leader)) {
+                verdict.allowances.add(Allowance.NOMINATIONS);
+                most += countNominations(well.get(i), window);
+            }
             verdict.demand(sent <= most, well.get(i).id + " sends " + sent + " requests at rest instead of " + most);
         }
     }
@@ -298,17 +316,19 @@ final class StoreRun implements Program {
         long interval = instance.equals(leader)
                 ? deployment.renewalInterval(leader)
                 : Math.min(instance.lease, leader.lease) / 3;
-        boolean mayBeAsked = !instance.equals(leader) && !instance.peers.isEmpty();
-        return 1 + window * 104 / 100 / interval + (mayBeAsked ? countNominations(window) : 0);
+        return 1 + window * 104 / 100 / interval;
     }
 
     /**
      * An instance that is cut off from the store and from the leader knows no leader, and nominates its peers again after each
      * lease. A nominee that does not hear the leader then reads the row.
      */
-    private long countNominations(long window) {
+    private long countNominations(Instance nominee, long window) {
         return deployment.instances.stream()
-                .filter(each -> each.outageEnd == NEVER && !each.peers.isEmpty() && !views.hearsLeader(each))
+                .filter(each -> each.outageEnd == NEVER
+                        && !each.peers.isEmpty()
+                        && !nominee.peers.isEmpty()
+                        && !views.hasRecentHeartbeat(each))
                 .mapToLong(each -> 1 + window / each.lease)
                 .sum();
     }

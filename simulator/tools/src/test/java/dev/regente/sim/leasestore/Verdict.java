@@ -27,8 +27,19 @@ final class Verdict {
         }
     }
 
+    /** Time or requests that the manual grants, but that few runs need. */
+    enum Allowance {
+        /** At {@code leased}, a connected heir whose read is open at the kill can miss the last renewal, and needs a poll. */
+        OPEN_READ,
+        /** An instance that is cut off from the store and the leader nominates its peers, which then read the row. */
+        NOMINATIONS,
+        /** Release 0.12 can wait for two whole leases, each after an answer of the store, and then needs a third answer. */
+        SECOND_WAIT
+    }
+
     final List<String> misses = new ArrayList<>();
     final Set<Excuse> excuses = EnumSet.noneOf(Excuse.class);
+    final Set<Allowance> allowances = EnumSet.noneOf(Allowance.class);
     /** What was drawn, and which checks applied. */
     final List<String> traits = new ArrayList<>();
 

@@ -77,8 +77,12 @@ final class ViewChecker implements Checker {
 
     /** After a silent cut, an instance believes for a timeout that it still hears the leader. */
     boolean getsHeartbeats(Instance instance) {
-        return hearsLeader(instance)
-                && simulation.now() - lastHeartbeats.getOrDefault(instance.id, 0L) < 2 * deployment.heartbeat;
+        return hearsLeader(instance) && hasRecentHeartbeat(instance);
+    }
+
+    /** Unlike the views, this is also known for an instance that is cut off from the store. */
+    boolean hasRecentHeartbeat(Instance instance) {
+        return simulation.now() - lastHeartbeats.getOrDefault(instance.id, 0L) < 2 * deployment.heartbeat;
     }
 
     /** Notes that the leader is about to be killed. */
