@@ -1,0 +1,86 @@
+package dev.regente.election.founding;
+
+import static dev.regente.election.founding.EditedCluster.SECOND;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.regente.election.founding.EditedCluster.Kind;
+import dev.regente.election.founding.FoundingInvariants.Entry;
+import dev.regente.election.founding.FoundingInvariants.Exemption;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Plants defects that the {@link FoundingInvariants} must report, and that no {@link Exemption} may excuse. */
+class FoundingInvariantsTest {
+    private static final String MIXED_LOGS = "the logs of two clusters never mix";
+    private static final String FOUNDED_BESIDE_MEMBER = "nothing is founded beside a listed member";
+    private static final List<Integer> ONE = List.of(1);
+    private static final List<Integer> THREE = List.of(1, 2, 3);
+
+    @ParameterizedTest
+    @EnumSource(names = {"WITH_LOG", "RESTORED", "FIXED_ATTACHMENT"})
+    void foreignEntryIsReported(Kind kind) {
+        EditedCluster cluster = found(kind, THREE);
+        cluster.disks.get(1).last = new Entry(0, null);
+        assertBreaks(cluster, MIXED_LOGS);
+    }
+
+    @Test
+    void secondClusterExcusesNoForeignEntry() {
+        EditedCluster cluster = found(Kind.FIXED_ATTACHMENT, THREE);
+        cluster.invariants.exempt(Exemption.FOUNDED_APART);
+        cluster.disks.get(1).last = new Entry(0, null);
+        assertBreaks(cluster, MIXED_LOGS);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DISKLESS")
+    void newNodesThatMissARunningMemberAreReported(Kind kind) {
+        EditedCluster cluster = found(kind, ONE);
+        loseAnswersOfMember(cluster);
+        startNewNodes(cluster);
+        assertBreaks(cluster, FOUNDED_BESIDE_MEMBER);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DISKLESS")
+    void replacementsThatMissARunningMemberAreReported(Kind kind) {
+        EditedCluster cluster = found(kind, ONE);
+        cluster.declaresReplacement = Set.of(2, 3);
+        loseAnswersOfMember(cluster);
+        startNewNodes(cluster);
+        assertBreaks(cluster, FOUNDED_BESIDE_MEMBER);
+    }
+
+    @Test
+    void newNodesThatIgnoreFoundsOnlyWithAllAreReported() {
+        EditedCluster cluster = found(Kind.PLAIN, ONE);
+        cluster.stop(1);
+        startNewNodes(cluster);
+        cluster.foundsOnlyWithAll = true; // The nodes have read their settings, so only the checks see this.
+        assertBreaks(cluster, FOUNDED_BESIDE_MEMBER);
+    }
+
+    private static EditedCluster found(Kind kind, List<Integer> voters) {
+        EditedCluster cluster = new EditedCluster(kind, false, 0);
+        new RandomOperator(cluster, 0).restartAll(voters);
+        cluster.run(3 * SECOND);
+        return cluster;
+    }
+
+    /** Cuts node 1 off, while the checks take the network for healthy. */
+    private static void loseAnswersOfMember(EditedCluster cluster) {
+        cluster.partition(Set.of(1));
+        cluster.calmSince = 0;
+    }
+
+    private static void startNewNodes(EditedCluster cluster) {
+        List.of(2, 3).forEach(machine -> cluster.start(machine, THREE, false));
+    }
+
+    private static void assertBreaks(EditedCluster cluster, String promise) {
+        assertThatThrownBy(() -> cluster.run(10 * SECOND)).hasMessageStartingWith(promise);
+    }
+}
