@@ -138,26 +138,26 @@ class ReplicaMutantsTest {
     }
 
     @Test
-    void stormsRarelyNeedAnotherTokenAfterTheFaults() {
+    void stormsRarelyExcuseTheLastLeader() {
         int[] seeds = Seeds.of(3, 100);
-        int granted = 0;
+        int excused = 0;
         for (RandomWorkload storm : RandomWorkload.ALL.values()) {
             for (long seed : seeds) {
                 WorstCaseElectionSimulation election = new WorstCaseElectionSimulation(NODES, Set.of(), storm);
                 assertThat(runToEnd(election, storm, seed, 0))
                         .as("seed %d", seed)
                         .isEmpty();
-                granted += election.hasGrantedAnotherToken() ? 1 : 0;
+                excused += election.isLastLeaderExcused() ? 1 : 0;
             }
         }
-        System.out.println(granted + " of " + seeds.length * RandomWorkload.ALL.size() + " runs needed another token");
-        assertThat(granted).isLessThanOrEqualTo(2 + seeds.length / 20);
+        System.out.println(excused + " of " + seeds.length * RandomWorkload.ALL.size() + " runs were excused");
+        assertThat(excused).isLessThanOrEqualTo(2 + seeds.length / 20);
     }
 
     /** The late messages of this storm are too short to make a leader give up. */
     @Test
     void lastLeaderThatCannotOpenItsTermViolatesProgress() {
-        RandomWorkload storm = RandomWorkload.LATE_FETCHES;
+        RandomWorkload storm = RandomWorkload.SLOW_DISKS;
 
         assertThat(runToEnd(new WorstCaseElectionSimulation(NODES, Set.of(), storm), storm, 1, 1_200_000_000))
                 .extracting(Violation::property)

@@ -46,12 +46,22 @@ class ReplicaProperties {
     }
 
     @Example
-    void leaderThatGivesUpAfterLateMessagesGetsAnotherToken() {
+    void leaderThatGivesUpAfterLateMessagesIsNoViolation() {
         Conditions.Network straggling =
                 new Conditions.Network(new Latency.Uniform(200_000, 2_000_000), 0, 0, 100_000, 2_500_000_000L, true);
         GeneratedRun.check(
                 new ReplicaSystem(),
                 SalesScenarios.replicas("mixed", 3, 58)
+                        .with(straggling, Conditions.Clocks.PERFECT, Conditions.Storage.NORMAL));
+    }
+
+    @Property(tries = 10, seed = "1", shrinking = ShrinkingMode.OFF)
+    void manyShortDelaysRaiseNoFalseAlarm(@ForAll long seed) {
+        Conditions.Network straggling =
+                new Conditions.Network(new Latency.Uniform(200_000, 2_000_000), 0, 0, 500_000, 100_000_000, true);
+        GeneratedRun.check(
+                new ReplicaSystem(),
+                SalesScenarios.replicas("short-messages", 3, seed)
                         .with(straggling, Conditions.Clocks.PERFECT, Conditions.Storage.NORMAL));
     }
 
