@@ -77,6 +77,7 @@
       <relocate-release from="@{from}" version="0.12.0"/>
       <relocate from="@{from}" version="0.13.0-SNAPSHOT"/>
       <relocate-release from="@{from}" version="0.13.0"/>
+      <relocate from="@{from}" version="0.14.0-SNAPSHOT"/>
       <!-- release/make adds each release and its SNAPSHOT here -->
     </sequential>
   </macrodef>
