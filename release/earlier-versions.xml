@@ -78,6 +78,7 @@
       <relocate from="@{from}" version="0.13.0-SNAPSHOT"/>
       <relocate-release from="@{from}" version="0.13.0"/>
       <relocate from="@{from}" version="0.14.0-SNAPSHOT"/>
+      <relocate-release from="@{from}" version="0.14.0"/>
       <!-- release/make adds each release and its SNAPSHOT here -->
     </sequential>
   </macrodef>

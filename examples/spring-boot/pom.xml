@@ -18,7 +18,7 @@
 
   <properties>
     <java.version>17</java.version>
-    <regente.version>0.14.0</regente.version>
+    <regente.version>0.15.0-SNAPSHOT</regente.version>
   </properties>
 
   <dependencies>
