@@ -71,8 +71,6 @@
     <!-- The quick build prints failures and each module's totals. Each class's result and output are in target/surefire-reports. -->
     <regente.totals.only>true</regente.totals.only>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- The phase of the check of the released API. -->
-    <regente.checks.phase>verify</regente.checks.phase>
     <!-- The formatter reaches into the compiler, as Error Prone does, so only the profile "thorough" runs its check. -->
     <regente.format.phase>none</regente.format.phase>
     <!-- No quick test needs the simulator for browsers or the archives, so the quick build makes neither. -->
@@ -444,49 +442,6 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <!-- Compares a public API with that of the last release, which lies in release/baseline. -->
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.25.6</version>
-          <configuration>
-            <oldVersion>
-              <file>
-                <path>${maven.multiModuleProjectDirectory}/release/baseline/${project.artifactId}.jar</path>
-              </file>
-            </oldVersion>
-            <newVersion>
-              <file>
-                <path>${project.build.directory}/${project.build.finalName}.jar</path>
-              </file>
-            </newVersion>
-            <parameter>
-              <onlyModified>true</onlyModified>
-              <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-              <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-              <ignoreMissingClasses>true</ignoreMissingClasses>
-              <skipHtmlReport>true</skipHtmlReport>
-              <skipXmlReport>true</skipXmlReport>
-              <overrideCompatibilityChangeParameters>
-                <!-- this is how a released interface grows -->
-                <overrideCompatibilityChangeParameter>
-                  <compatibilityChange>METHOD_NEW_DEFAULT</compatibilityChange>
-                  <binaryCompatible>true</binaryCompatible>
-                  <sourceCompatible>true</sourceCompatible>
-                </overrideCompatibilityChangeParameter>
-              </overrideCompatibilityChangeParameters>
-            </parameter>
-          </configuration>
-          <executions>
-            <execution>
-              <id>released-api</id>
-              <phase>${regente.checks.phase}</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-            </execution>
-          </executions>
-        </plugin>
-        <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
@@ -547,25 +502,6 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <inherited>false</inherited>
-        <executions>
-          <execution>
-            <id>earlier-versions</id>
-            <phase>install</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <ant antfile="release/earlier-versions.xml"/>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -666,7 +602,6 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <regente.checks.phase>none</regente.checks.phase>
       </properties>
       <build>
         <plugins>
@@ -848,7 +783,7 @@
         <regente.classes.without>nothing</regente.classes.without>
         <regente.forks>${regente.forks.thorough}</regente.forks>
         <compiler.checks>${compiler.checks.all}</compiler.checks>
-        <regente.format.phase>${regente.checks.phase}</regente.format.phase>
+        <regente.format.phase>verify</regente.format.phase>
         <regente.engine.phase>process-classes</regente.engine.phase>
         <regente.archives.phase>package</regente.archives.phase>
         <regente.totals.only>false</regente.totals.only>
@@ -930,8 +865,6 @@
               <quiet>true</quiet>
               <legacyMode>${javadoc.on.class.path}</legacyMode>
               <notimestamp>true</notimestamp>
-              <!-- they keep working, but a new reader should not find them -->
-              <nodeprecated>true</nodeprecated>
             </configuration>
             <executions>
               <execution>

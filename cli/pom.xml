@@ -191,13 +191,6 @@
             <configuration>
               <target>
                 <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${project.build.directory}/lib"/>
-                <!-- The Maven projects of labs that release 0.2.0 created name these two files. They only lead to the present ones. -->
-                <jar destfile="${project.build.directory}/lib/election-lib-0.1.0-SNAPSHOT.jar">
-                  <manifest><attribute name="Class-Path" value="election-lib-${project.version}.jar"/></manifest>
-                </jar>
-                <jar destfile="${project.build.directory}/lib/simulator-core-0.1.0-SNAPSHOT.jar">
-                  <manifest><attribute name="Class-Path" value="simulator-core-${project.version}.jar"/></manifest>
-                </jar>
                 <echo file="${project.build.directory}/built" message=""/>
                 <touch file="${project.build.directory}/built"/>
               </target>

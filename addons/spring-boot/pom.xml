@@ -134,22 +134,6 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <excludes>
-              <!-- with its subpackages: public only for the starter's other packages -->
-              <exclude>dev.regente.election.spring.internal</exclude>
-              <!-- an annotation's new element with a default breaks nobody, but japicmp takes it for an abstract method -->
-              <exclude>dev.regente.election.spring.LeaderOnly#silenceLimit()</exclude>
-              <exclude>dev.regente.election.spring.LeaderOnly#group()</exclude>
-              <exclude>dev.regente.election.spring.LeaderOnly#exactlyOnce()</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

@@ -159,9 +159,6 @@
             </goals>
             <configuration>
               <target>
-                <ant antfile="../earlier-versions.xml">
-                  <property name="repository" location="${project.build.directory}/repository"/>
-                </ant>
                 <copy file="../../pom.xml" overwrite="true" tofile="${project.build.directory}/repository/dev/regente/regente/${project.version}/regente-${project.version}.pom"/>
                 <copy file="../bom/pom.xml" overwrite="true" tofile="${project.build.directory}/repository/dev/regente/regente-bom/${project.version}/regente-bom-${project.version}.pom"/>
                 <!-- an IDE shows the Javadoc from these -->

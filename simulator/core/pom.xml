@@ -43,23 +43,6 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <!-- these types were first released in the artifact "simulator" -->
-          <oldVersion>
-            <file>
-              <path>${maven.multiModuleProjectDirectory}/release/baseline/simulator.jar</path>
-            </file>
-          </oldVersion>
-          <parameter>
-            <excludes>
-              <exclude>dev.regente.sim.internal</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

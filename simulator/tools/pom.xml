@@ -71,17 +71,6 @@
     </resources>
     <plugins>
       <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <oldVersion>
-            <file>
-              <path>${maven.multiModuleProjectDirectory}/release/baseline/simulator-tools.jar</path>
-            </file>
-          </oldVersion>
-        </configuration>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

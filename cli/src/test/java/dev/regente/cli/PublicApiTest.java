@@ -16,20 +16,15 @@ import dev.regente.election.Election;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.ModuleDescriptor;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Executable;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,46 +33,89 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * Compares the public API of this library with {@code docs/api.txt}, and checks that it has Javadoc. {@code
- * -Dregente.api.rewrite=true} rewrites the file; look at the difference before you commit it.
+ * Compares the published libraries and the commands with their listings in {@code docs/api}, so that each change shows in
+ * a diff.
  */
-@Tag("slow")
 class PublicApiTest {
-    private static final Path GOLDEN = Checkout.ROOT.resolve("docs/api.txt");
+    private static final Path LISTINGS = Checkout.ROOT.resolve("docs/api");
     private static final Path MODULE = Checkout.ROOT.resolve("election-lib");
 
-    @Test
-    void publicApiEqualsApiFile() throws Exception {
-        List<String> lines = new ArrayList<>();
-        for (String name : exported()) {
-            lines.add("package " + name);
-            for (Class<?> type : types(name)) {
-                describe(type, lines);
-            }
-        }
-        if (Boolean.getBoolean("regente.api.rewrite")) {
-            Files.write(GOLDEN, lines);
-        }
-        assertThat(Files.readAllLines(GOLDEN))
-                .as("docs/api.txt; if the change is meant: mvn -pl cli -am test -Dtest=PublicApiTest"
-                        + " -Dregente.api.rewrite=true")
-                .isEqualTo(lines);
+    private static List<PublishedLibrary> libraries;
+
+    @BeforeAll
+    static void readLibraries() throws IOException {
+        libraries = PublishedLibrary.readAll();
     }
 
-    /** The overview has each type of the main package that is not deprecated, and each other package as a whole. */
+    @Test
+    void listingsAreUpToDate() throws IOException {
+        Map<String, List<String>> listings = new TreeMap<>();
+        libraries.forEach(library -> listings.put(library.artifact() + ".txt", library.toListing()));
+        listings.put("commands.txt", listCommands());
+
+        List<String> differences = new ArrayList<>();
+        for (Map.Entry<String, List<String>> listing : listings.entrySet()) {
+            Path file = LISTINGS.resolve(listing.getKey());
+            if (Boolean.getBoolean("regente.docs.rewrite")) {
+                Files.writeString(file, String.join("\n", listing.getValue()) + "\n");
+            }
+            if (!Files.exists(file) || !Files.readAllLines(file).equals(listing.getValue())) {
+                differences.add(listing.getKey());
+            }
+        }
+        assertThat(differences)
+                .as("outdated in docs/api; run this, and read the diff:"
+                        + " mvn -pl cli -am test -Dtest=PublicApiTest -Dregente.docs.rewrite=true")
+                .isEmpty();
+        assertThat(LISTINGS.toFile().list()).containsExactlyInAnyOrderElementsOf(listings.keySet());
+    }
+
+    private static List<String> listCommands() {
+        List<String> lines = new ArrayList<>();
+        new TreeMap<>(Commands.byName()).forEach((name, command) -> {
+            lines.add(name);
+            command.getCommandSpec().args().stream()
+                    .filter(argument ->
+                            !(argument instanceof OptionSpec option && (option.usageHelp() || option.versionHelp())))
+                    .map(argument -> "  " + describe(argument))
+                    .sorted()
+                    .forEach(lines::add);
+        });
+        return lines;
+    }
+
+    private static String describe(ArgSpec argument) {
+        StringJoiner words = new StringJoiner(" ");
+        words.add(
+                argument instanceof OptionSpec option
+                        ? String.join(", ", option.names())
+                        : "<" + ((PositionalParamSpec) argument).index().min() + ">");
+        Iterable<String> values = argument.completionCandidates();
+        if (argument.arity().max() > 0) {
+            words.add(values == null ? argument.paramLabel() : String.join("|", values));
+        }
+        if (argument.required() && argument.group() == null) { // of a group, one is enough
+            words.add("(required)");
+        }
+        return words.toString();
+    }
+
+    /** The overview has each type of the main package, and each other package as a whole. */
     @Test
     void overviewOfTheJavadocHasTheWholeApi() throws Exception {
         String main = Election.class.getPackageName();
         SortedSet<String> expected = exported();
         expected.remove(main);
-        types(main).stream()
-                .filter(type -> type.getEnclosingClass() == null && !type.isAnnotationPresent(Deprecated.class))
-                .forEach(type -> expected.add(type.getName()));
+        publishedTypes()
+                .filter(type -> type.packageName().equals(main) && !type.name().endsWith(".FreePorts"))
+                .forEach(type -> expected.add(type.name()));
         expected.addAll(List.of(main + ".kernel.NodeId", main + ".kernel.Explanation"));
         String overview = Files.readString(MODULE.resolve("src/main/javadoc/overview.html"));
         assertThat(Pattern.compile("\\{@link ([\\w.]+)}")
@@ -86,6 +124,10 @@ class PublicApiTest {
                         .map(link -> link.group(1))
                         .distinct())
                 .containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    private static Stream<ApiType> publishedTypes() {
+        return libraries.stream().flatMap(library -> library.types().stream());
     }
 
     private static SortedSet<String> exported() throws IOException {
@@ -97,150 +139,9 @@ class PublicApiTest {
         }
     }
 
-    private static List<Class<?>> types(String name) throws IOException, ClassNotFoundException {
-        Path directory = MODULE.resolve("target/classes").resolve(name.replace('.', '/'));
-        List<String> files;
-        try (Stream<Path> all = Files.list(directory)) {
-            files = all.map(path -> path.getFileName().toString())
-                    .filter(file -> file.endsWith(".class") && !file.equals("package-info.class"))
-                    .sorted()
-                    .toList();
-        }
-        List<Class<?>> types = new ArrayList<>();
-        for (String file : files) {
-            Class<?> type = Class.forName(
-                    name + "." + file.substring(0, file.length() - ".class".length()),
-                    false,
-                    PublicApiTest.class.getClassLoader());
-            if (visible(type)) {
-                types.add(type);
-            }
-        }
-        return types;
-    }
-
-    private static boolean visible(Class<?> type) {
-        return visible(type.getModifiers())
-                && (type.getEnclosingClass() == null || visible(type.getEnclosingClass()))
-                && !type.isAnonymousClass();
-    }
-
-    private static boolean visible(int modifiers) {
-        return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
-    }
-
-    private static void describe(Class<?> type, List<String> lines) {
-        lines.add("  " + kind(type)
-                + type.getName().substring(type.getPackageName().length() + 1) + parents(type) + deprecation(type));
-        List<String> members = new ArrayList<>();
-        for (Field field : type.getDeclaredFields()) {
-            if (visible(field.getModifiers())) {
-                String prefix = field.isEnumConstant()
-                        ? ""
-                        : modifiers(field.getModifiers()) + name(field.getGenericType()) + " ";
-                members.add(prefix + field.getName() + deprecation(field));
-            }
-        }
-        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-            if (visible(constructor.getModifiers()) && !constructor.isSynthetic()) {
-                members.add("new" + parameters(constructor) + thrown(constructor) + deprecation(constructor));
-            }
-        }
-        for (Method method : type.getDeclaredMethods()) {
-            if (visible(method.getModifiers()) && !method.isSynthetic() && !isOfEveryRecord(type, method)) {
-                members.add(modifiers(method.getModifiers()) + variables(method) + name(method.getGenericReturnType())
-                        + " " + method.getName() + parameters(method) + thrown(method) + deprecation(method));
-            }
-        }
-        members.sort(null);
-        members.forEach(member -> lines.add("    " + member));
-    }
-
-    private static String deprecation(AnnotatedElement element) {
-        return element.isAnnotationPresent(Deprecated.class) ? " (deprecated)" : "";
-    }
-
-    private static boolean isOfEveryRecord(Class<?> type, Method method) {
-        return (type.isRecord() || type.isEnum())
-                && List.of("toString", "hashCode", "equals", "values", "valueOf")
-                        .contains(method.getName());
-    }
-
-    private static String kind(Class<?> type) {
-        String sealed = type.isSealed() ? "sealed " : "";
-        if (type.isRecord()) {
-            return sealed + "record ";
-        } else if (type.isEnum()) {
-            return "enum ";
-        } else if (type.isInterface()) {
-            return sealed + "interface ";
-        }
-        return sealed + modifiers(type.getModifiers() & ~Modifier.STATIC) + "class ";
-    }
-
-    private static String parents(Class<?> type) {
-        List<String> parents = new ArrayList<>();
-        if (type.getGenericSuperclass() != null
-                && type.getSuperclass() != Object.class
-                && !type.isEnum()
-                && !type.isRecord()) {
-            parents.add(name(type.getGenericSuperclass()));
-        }
-        Arrays.stream(type.getGenericInterfaces()).map(PublicApiTest::name).forEach(parents::add);
-        return parents.isEmpty() ? "" : " : " + String.join(", ", parents);
-    }
-
-    private static String modifiers(int modifiers) {
-        StringBuilder words = new StringBuilder();
-        if (Modifier.isProtected(modifiers)) {
-            words.append("protected ");
-        }
-        if (Modifier.isStatic(modifiers)) {
-            words.append("static ");
-        }
-        if (Modifier.isAbstract(modifiers) && !Modifier.isInterface(modifiers)) {
-            words.append("abstract ");
-        }
-        return words.toString();
-    }
-
-    private static String variables(Method method) {
-        return method.getTypeParameters().length == 0
-                ? ""
-                : Arrays.stream(method.getTypeParameters())
-                        .map(variable -> variable.getName()
-                                + (variable.getBounds()[0] == Object.class
-                                        ? ""
-                                        : " : " + name(variable.getBounds()[0])))
-                        .collect(Collectors.joining(", ", "<", "> "));
-    }
-
-    private static String parameters(Executable executable) {
-        return Arrays.stream(executable.getGenericParameterTypes())
-                .map(PublicApiTest::name)
-                .collect(Collectors.joining(", ", "(", ")"));
-    }
-
-    private static String thrown(Executable executable) {
-        return executable.getGenericExceptionTypes().length == 0
-                ? ""
-                : Arrays.stream(executable.getGenericExceptionTypes())
-                        .map(PublicApiTest::name)
-                        .collect(Collectors.joining(", ", " throws ", ""));
-    }
-
-    /** The name of the type, without well-known packages. */
-    private static String name(Type type) {
-        return type.getTypeName()
-                .replaceAll(
-                        "\\bjava\\.(lang|util|util\\.function|util\\.concurrent|time|nio\\.file|net|io|sql)\\.(?=[A-Z])",
-                        "");
-    }
-
     @Test
     void exportedTypesAndMembersHaveJavadoc() throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        Assumptions.assumeTrue(compiler != null, "a compiler in the Java that runs the tests");
         List<Path> sources = new ArrayList<>();
         for (String name : exported()) {
             try (Stream<Path> all = Files.list(MODULE.resolve("src/main/java").resolve(name.replace('.', '/')))) {

@@ -128,7 +128,7 @@ class ArchiveIT {
             }
         }
         try (Stream<Path> jars = Files.list(archive.resolve("lib"))) {
-            assertThat(jars.filter(jar -> !jar.toString().matches(".*-(SNAPSHOT|" + Site.VERSION + ")[.]jar")))
+            assertThat(jars.filter(jar -> !jar.toString().matches(".*-" + Site.VERSION + "[.]jar")))
                     .containsExactlyInAnyOrderElementsOf(listed);
         }
     }
