@@ -65,7 +65,6 @@ final class ElectionStatusFormatter {
                 "1 if this node leads.",
                 mapByElection(all, it -> known.get(it).self() ? 1 : 0));
         text.writeGauge("regente_leader_node", "The number of the known leader, 0 if none.", leaders);
-        text.writeGauge("regente_leader", "Deprecated: use regente_leader_node.", leaders);
         text.writeGauge(
                 "regente_term", "The term of the known leader, 0 if none.", mapByElection(all, it -> known.get(it)
                         .term()));

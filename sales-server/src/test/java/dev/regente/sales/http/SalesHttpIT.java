@@ -643,8 +643,7 @@ class SalesHttpIT {
                 .contains("regente_sales_acknowledged_total 1.0")
                 .contains("regente_sales_repeated_total 1.0")
                 .contains("regente_refusals_total{reason=\"unknown-store\"} 1.0")
-                .contains(
-                        "regente_leader 1.0", "regente_serving 1.0", "regente_refusals_total{reason=\"internal\"} 0.0")
+                .contains("regente_serving 1.0", "regente_refusals_total{reason=\"internal\"} 0.0")
                 .contains("regente_term 7.0")
                 .contains("regente_applied_index")
                 .contains("regente_http_requests_seconds_count{method=\"POST\",route=\"/api/sales\",status=\"201\"} 1");

@@ -87,7 +87,7 @@ class ElectionMetersIT {
             assertThat(elected.await(5, TimeUnit.MINUTES)).isTrue();
             assertThat(registry.get("regente.is.leader").gauge().value()).isEqualTo(1);
             assertThat(registry.get("regente.leader.node").gauge().value()).isEqualTo(1);
-            assertThat(registry.get("regente.leader").gauge().value()).isEqualTo(1);
+            assertThat(registry.find("regente.leader").gauge()).isNull();
             assertThat(registry.get("regente.term").gauge().value()).isEqualTo(1);
             assertThat(registry.get("regente.mute").gauge().value()).isZero();
             assertThat(registry.get("regente.node.certificate.expiry.seconds")

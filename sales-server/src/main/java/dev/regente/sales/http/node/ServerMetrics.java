@@ -84,7 +84,6 @@ public final class ServerMetrics {
             registerCounter(DROPPED, "Connections closed because the client read or wrote too slowly", "why", why);
         }
         registerGauge("regente.serving", "1 if this node serves as the coordinator", () -> log.isServing() ? 1 : 0);
-        registerGauge("regente.leader", "Deprecated: use regente_serving", () -> log.isServing() ? 1 : 0);
         registerGauge("regente.term", "The term of the known leader", () -> {
             ClusterStatus status = log.status();
             return status.leader().isPresent() ? status.term() : 0;
