@@ -63,8 +63,8 @@ class ImportByIdIT {
         Path file = directory.resolve("all.csv");
         sales(0, "export", file.toString(), "--from", day, "--to", day);
         List<String> lines = Files.readAllLines(file);
-        String absent = lines.get(0).equals(HEADER) ? "" : ",,,";
-        return lines.stream().skip(1).map(line -> line + absent).toList();
+        assertThat(lines.get(0)).isEqualTo(HEADER);
+        return lines.subList(1, lines.size());
     }
 
     private static String sale(String id, String day, String amount, String voided) {

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -126,6 +127,9 @@ final class FakeNode implements AutoCloseable {
     private synchronized Reply next(Asked one) {
         asked.add(one);
         Rule rule = find(one.method(), one.path());
+        if (rule == null && one.method().equals("GET") && one.path().equals("/api/session")) {
+            return new Reply(200, null, null, "{'zone':'" + ZoneId.systemDefault() + "'}");
+        }
         if (rule == null) {
             return new Reply(404, null, null, "{'title':'not scripted','outcome':'not-done'}");
         }

@@ -276,7 +276,8 @@ final class SqlState extends SalesView implements SalesState {
 
     /**
      * Records the format version of an applied log entry in the table {@code meta}, if it is higher than {@code
-     * storedLayout}. A node must support the recorded version to read the log.
+     * storedLayout}. A server of 0.14 reads it, and without it can refuse
+     * requests while another server is down.
      */
     void storeFormatVersion(long layout) {
         if (layout > storedLayout) {

@@ -15,14 +15,10 @@ public final class CommandCodec {
     /** The first layout, which release 0.1 writes. Later releases must always be able to read old layouts. */
     public static final long VERSION = 1;
 
-    /**
-     * The second layout, which adds {@link Sale.Details} (such as returns of goods) and imports that can be voided.
-     * Release 0.1 cannot read this layout, so it is not used until every voting node has reported support for it. Every
-     * later layout is introduced in the same way.
-     */
+    /** The second layout, which adds {@link Sale.Details} (such as returns of goods) and imports that can be voided. */
     public static final long RETURNS = 2;
 
-    /** The third layout, which adds the command that closes an account. Release 0.2 cannot read it. */
+    /** The third layout, which adds the command that closes an account. */
     public static final long CLOSED_ACCOUNTS = 3;
 
     /** The newest layout that this program reads. */

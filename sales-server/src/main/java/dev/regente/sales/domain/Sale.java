@@ -31,8 +31,7 @@ public record Sale(
     }
 
     /**
-     * The optional fields that only a few sales have. A text is empty if it was not given. A node that runs release 0.1
-     * cannot read a log entry in which any of these fields is set.
+     * The optional fields that only a few sales have. A text is empty if it was not given.
      *
      * @param returned whether this is a return of goods: the amount was refunded, and totals subtract it
      * @param original for a return, the id of the sale in which the goods were bought

@@ -14,7 +14,6 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.observe.QueuedLog;
-import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -45,7 +44,6 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     final NodeStatusListener listener;
     private final ElectionConfig config;
     private final Map<NodeId, URI> http = new ConcurrentHashMap<>();
-    private final Map<NodeId, Long> layouts = new ConcurrentHashMap<>();
     private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, Long> logEnds = new ConcurrentHashMap<>();
     /**
@@ -73,7 +71,6 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
      */
     public ElectionBuilder attachTo(ElectionBuilder builder, URI ownHttp) {
         http.put(self, ownHttp);
-        layouts.put(self, CommandCodec.NEWEST);
         contact = Attachment.of("contact", new PeerMessagingKernel(ownHttp.toString(), process), new PeerMessageCodec())
                 .followsMembers(MemberChanges.IGNORED)
                 .listener(this::onContactNotice);
@@ -135,14 +132,13 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
         } else if (notice instanceof PeerMessagingNotice.Received received) {
             NodeId from = received.from();
             if (received.message() instanceof PeerMessage.Address address) {
-                layouts.put(from, address.layout());
                 Long before = processes.put(from, address.process());
                 try {
                     http.put(from, URI.create(address.http()));
                 } catch (IllegalArgumentException e) {
                     LOG.warn("{} reported an invalid HTTP address. Check --advertise and --http on that node", from);
                 }
-                if (before != null && before != 0 && before != address.process()) {
+                if (before != null && before != address.process()) {
                     onPeerRestarted(from);
                 }
                 listener.onPeerReported(from, address.process(), address.state());
@@ -303,7 +299,6 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
                 address,
                 member.role().name().toLowerCase(Locale.ROOT),
                 lastIndex(member.id()),
-                Optional.ofNullable(http.get(member.id())),
-                layouts.getOrDefault(member.id(), 0L));
+                Optional.ofNullable(http.get(member.id())));
     }
 }

@@ -11,9 +11,9 @@ public sealed interface PeerMessage {
     /**
      * Announces the sender's HTTP address and status.
      *
-     * @param layout the newest format version of log entries that the sender can read. Release 0.1 does not send this
-     *     field, and can read only version 1.
-     * @param process a random id that changes when the sender restarts; 0 if the sender did not include it
+     * @param layout the newest format version of log entries that the sender can read. A coordinator of 0.14 refuses
+     *     some requests until every voter has sent it.
+     * @param process a random id that changes when the sender restarts
      * @param state why the sender cannot become the leader, as text for log messages; empty if it can
      */
     record Address(String http, long layout, long process, String state) implements PeerMessage {}

@@ -51,11 +51,7 @@ public final class PeerMessageCodec implements MessageCodec<PeerMessage> {
             }
             return switch (rec.name()) {
                 case "address" ->
-                    new PeerMessage.Address(
-                            rec.text("http"),
-                            rec.has("layout") ? rec.num("layout") : 1,
-                            rec.has("process") ? rec.num("process") : 0,
-                            rec.has("state") ? rec.text("state") : "");
+                    new PeerMessage.Address(rec.text("http"), rec.num("layout"), rec.num("process"), rec.text("state"));
                 case "noted" -> new PeerMessage.AddressReceived();
                 case "extent" -> new PeerMessage.LogEnd(rec.num("last"));
                 case "piece-wanted" ->

@@ -45,8 +45,7 @@ function breakdown(name, ids, paintReport) {
       } catch (error) {
         if (request.signal.aborted) continue;
         failed(error, (text) => {
-          // the other reports have accepted these filters; a coordinator before 0.5 takes no store or chain here
-          if (asked === wanted) showText(error.status === 400 ? say('problem.old-node') : text, 'error');
+          if (asked === wanted) showText(text, 'error');
           onError(error);
         });
       }

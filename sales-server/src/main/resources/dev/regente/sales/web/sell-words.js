@@ -8,7 +8,6 @@ addWords({
   'link.lost': ['No connection', 'Sem conexão'],
   'problem.no-node': ['No server answers.', 'Nenhum servidor responde.'],
   'problem.no-coordinator': ['The system is unavailable for a moment.', 'O sistema está indisponível por um momento.'],
-  'problem.old-node': ['A server needs an update for this; tell a manager.', 'Um servidor precisa ser atualizado para isto; avise um gerente.'],
   'problem.foreign-origin': ['The servers do not accept the address of this page; tell a manager.', 'Os servidores não aceitam o endereço desta página; avise um gerente.'],
   'sell.title': ['New sale', 'Nova venda'],
   'sell.amount': ['Amount', 'Valor'],

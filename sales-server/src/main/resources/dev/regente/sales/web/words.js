@@ -36,7 +36,6 @@ const WORDS = {
   'problem.bad-cpf': ['A CPF has 11 digits.', 'Um CPF tem 11 dígitos.'],
   'problem.not-a-manager': ['Only a manager may do this.', 'Só um gerente pode fazer isto.'],
   'problem.own-account': ['You cannot close your own account; ask another manager.', 'Não é possível encerrar a própria conta; peça a outro gerente.'],
-  'problem.old-node': ['A node runs an older version that does not support this. Upgrade all nodes.', 'Um nó usa uma versão antiga, sem este recurso. Atualize todos os nós.'],
   'problem.sample-password': ['The sample users’ password is public, so this server refuses it. Ask a manager to set a new password, or change it on a node that other machines cannot reach.', 'A senha dos usuários de exemplo é pública, por isso este servidor a recusa. Peça uma nova senha a um gerente, ou troque-a em um nó que outras máquinas não alcançam.'],
   'problem.foreign-origin': ['The nodes do not accept requests from this page’s address. Start them with that address as --advertise.', 'Os nós não aceitam pedidos do endereço desta página. Inicie-os com esse endereço em --advertise.'],
   'problem.no-coordinator': ['There is no coordinator at this moment.', 'Não há coordenador neste momento.'],

@@ -164,15 +164,4 @@ class AccountsIT {
         assertThat(server.post("/api/session", null, login(ANA, "fresh")).status())
                 .isEqualTo(200);
     }
-
-    /** A node of the last version would stop at the entry. */
-    @Test
-    void accountIsClosedOnlyWhenEveryVoterUnderstandsThat() {
-        String manager = server.logIn(LUCAS);
-        server.log.setLayoutOfOtherNode(2);
-        Answer refused = server.post("/api/users/" + ANA + "/close", manager, null);
-        assertThat(refused.reason()).isEqualTo("old-node");
-        assertThat(refused.detail()).contains("node 2").contains("closed accounts");
-        assertThat(server.logIn(ANA)).isNotEmpty();
-    }
 }

@@ -191,27 +191,4 @@ class ReturnsIT {
         server.post("/api/imports/may/restore", lucas, reason.formatted(", \"alike\": true"));
         assertThat(total()).as("after a confirmation").isEqualTo("40.00");
     }
-
-    /** A node of version 0.1 would stop at such an entry of the log. */
-    @Test
-    void returnIsRejectedWhileAVoterCannotReadIt() {
-        for (int layout : new int[] {0, 1}) {
-            server.log.setLayoutOfOtherNode(layout);
-            Answer refused = sell("r", "1.00", ", 'returned': true");
-            assertThat(refused.reason()).isEqualTo("old-node");
-            assertThat(refused.detail()).contains("node 2");
-            assertThat(sell("a" + layout, "1.00", "").status()).isEqualTo(201);
-            assertThat(importBatch("b" + layout, ", 'import': 'i'", "s" + layout)
-                            .status())
-                    .as("an import works, and cannot be taken back")
-                    .isEqualTo(201);
-        }
-        assertThat(server.get("/api/imports", lucas).json().path("imports")).isEmpty();
-        server.log.setLayoutOfOtherNode(2);
-        assertThat(sell("r", "1.00", ", 'returned': true").status()).isEqualTo(201);
-        server.log.setLayoutOfOtherNode(0);
-        assertThat(sell("r2", "1.00", ", 'returned': true").status())
-                .as("the log has such entries already")
-                .isEqualTo(201);
-    }
 }

@@ -5,7 +5,6 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesDatabase;
-import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
 import java.net.URI;
 import java.time.Duration;
@@ -33,7 +32,6 @@ public class LocalLog implements SalesLog, AutoCloseable {
     private volatile Optional<URI> elsewhere = Optional.empty();
     private volatile Optional<URI> here = Optional.empty();
     private volatile boolean serving = true;
-    private volatile long layoutOfOther = CommandCodec.NEWEST;
     private volatile long clockOfOtherMillis;
     private volatile SalesLogException failure;
     private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
@@ -103,14 +101,8 @@ public class LocalLog implements SalesLog, AutoCloseable {
                 OptionalLong.of(serving ? 0 : 42),
                 List.of(
                         new ClusterStatus.Node(
-                                self,
-                                "127.0.0.1:7101",
-                                "voter",
-                                OptionalLong.of(database.appliedIndex()),
-                                here,
-                                CommandCodec.NEWEST),
-                        new ClusterStatus.Node(
-                                other, "127.0.0.1:7102", "voter", OptionalLong.empty(), elsewhere, layoutOfOther)),
+                                self, "127.0.0.1:7101", "voter", OptionalLong.of(database.appliedIndex()), here),
+                        new ClusterStatus.Node(other, "127.0.0.1:7102", "voter", OptionalLong.empty(), elsewhere)),
                 Optional.empty(),
                 ClockComparison.of(
                         self,
@@ -127,11 +119,6 @@ public class LocalLog implements SalesLog, AutoCloseable {
     public void follow(URI coordinator) {
         elsewhere = Optional.ofNullable(coordinator);
         serving = false;
-    }
-
-    /** Sets the newest layout that the other node reads; 0 if it has not reported one. */
-    public void setLayoutOfOtherNode(long layout) {
-        layoutOfOther = layout;
     }
 
     /** Sets how far the clock of the other node is ahead of this one's. */

@@ -115,11 +115,11 @@ class PeerMessagingKernelTest {
                 .containsExactly(ADDRESS.replace("state=", "state=its disk is full"));
     }
 
-    /** Nodes of release 0.1 keep working with newer ones. */
+    /** A coordinator of 0.14 refuses some requests until each voter has sent this field. */
     @Test
-    void addressOfRelease01IsDecoded() throws Exception {
-        byte[] old = ValueCodec.encode(Value.rec("address").with("http", "http://h:1"));
-        assertThat(new PeerMessageCodec().decode(old)).isEqualTo(new PeerMessage.Address("http://h:1", 1, 0, ""));
+    void addressNamesTheLayout() {
+        byte[] sent = new PeerMessageCodec().encode(new PeerMessage.Address("http://h:1", 3, 5, ""));
+        assertThat(((Value.Rec) ValueCodec.decode(sent)).num("layout")).isEqualTo(3);
     }
 
     @Test

@@ -94,31 +94,14 @@ public final class ExportCommand extends SalesAction {
         }
     }
 
-    /**
-     * Writes the sales to the file {@code to}, with the optional columns only if a sale needs them. Returns the number
-     * of sales.
-     */
+    /** Writes the sales to the file {@code to}, and returns their number. */
     private long writeSales(SalesClient client, Path to) throws IOException, SalesException {
-        long written = writeSales(client, to, false);
-        // The first attempt omits the optional columns (payment, customer and original sale). If a sale needs them, the
-        // file is written again with them.
-        return written < 0 ? writeSales(client, to, true) : written;
-    }
-
-    /**
-     * Writes the sales and returns their number, or -1 if a sale needs the optional columns and {@code withOptional} is
-     * false.
-     */
-    private long writeSales(SalesClient client, Path to, boolean withOptional) throws IOException, SalesException {
         long written = 0;
-        try (SalesExportWriter out = SalesExportWriter.open(to, chooseFormat(), withOptional, texts())) {
+        try (SalesExportWriter out = SalesExportWriter.open(to, chooseFormat(), texts())) {
             SalesQuery query = filter.toQuery(PAGE, null);
             while (query != null) {
                 JsonNode page = client.fetchSales(query);
                 for (JsonNode sale : page.path("sales")) {
-                    if (!withOptional && SalesExportWriter.hasOptionalField(sale)) {
-                        return -1;
-                    }
                     out.add(sale);
                     written++;
                 }

@@ -25,7 +25,7 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
 
     private final SalesClient client;
     private final String file;
-    private UUID importId;
+    private final UUID importId;
     private final boolean skipBad;
     private final DuplicateFinder duplicates;
     private final boolean includeSimilar;
@@ -37,7 +37,6 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
     private int rejectedCount;
     private int recorded;
     private int repeated;
-    private boolean detailsOmitted;
 
     /**
      * Creates an importer for one file.
@@ -132,26 +131,12 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
 
     /**
      * Reacts to the server's rejection of a batch, and returns the rows to send again. Usually these are the rows to
-     * which the server did not object. If a server of an older release does not know some fields, all rows are sent
-     * again without those fields. If the batch is too large, this method sends it in two halves and returns no rows.
+     * which the server did not object. If the batch is too large, this method sends it in two halves and returns
+     * no rows.
      *
      * @throws SalesException if the import must stop
      */
     private List<SaleRow> recoverFromRejectedBatch(List<SaleRow> rows, SalesException e) throws SalesException {
-        boolean unknownField = e.reason().equals("unknown-field");
-        if (unknownField && importId != null) {
-            // Servers of the first release do not know import ids, so retry without one.
-            importId = null;
-            return rows;
-        }
-        if ((unknownField || e.reason().equals("old-node")) && rows.stream().anyMatch(SaleRow::hasPaymentOrCustomer)) {
-            detailsOmitted = true;
-            return rows.stream().map(SaleRow::withoutPaymentAndCustomer).toList();
-        }
-        if (unknownField) {
-            String why = "a server is too old to record returns: upgrade every node";
-            throw e.withKind(e.kind(), "old-node", List.of(why));
-        }
         if (e.reason().equals("too-large") && rows.size() > 1) {
             // The server limits the size of a request in bytes, so send the batch in two halves.
             sendBatch(rows.subList(0, rows.size() / 2));
@@ -190,14 +175,6 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
                             : new BadLine(row.line(), fault.reason(), fault.detail(), row.text());
                 })
                 .toList();
-    }
-
-    /**
-     * Returns whether payment methods and customers were left out, because a server of an older release does not accept
-     * them.
-     */
-    public boolean wereDetailsOmitted() {
-        return detailsOmitted;
     }
 
     /** Returns the number of sales that this import has recorded. */

@@ -13,7 +13,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,20 +200,13 @@ public final class SalesClient {
         return get("/api/audit?limit=" + limit);
     }
 
-    /**
-     * Returns the time zone in which the servers date sales. Servers before 0.8 tell at most their present offset; if
-     * they tell nothing, the result is this device's zone.
-     */
+    /** Returns the time zone in which the servers date sales. */
     public ZoneId fetchZone() throws SalesException {
-        JsonNode answer = findResource("/api/session").orElse(newJsonObject());
+        String zone = get("/api/session").path("zone").asText();
         try {
-            return ZoneId.of(answer.path("zone").asText());
-        } catch (DateTimeException unknownZone) {
-            try {
-                return OffsetDateTime.parse(answer.path("now").asText()).getOffset();
-            } catch (DateTimeException noTime) {
-                return ZoneId.systemDefault();
-            }
+            return ZoneId.of(zone);
+        } catch (DateTimeException e) {
+            throw SalesException.notDone(SalesException.Kind.UNKNOWN_ZONE, TextSanitizer.sanitize(zone));
         }
     }
 
@@ -258,14 +250,13 @@ public final class SalesClient {
 
     /**
      * Fetches the resource at {@code path}, or returns an empty {@code Optional} if it does not exist. If the resource
-     * belongs to another user, or if the servers are too old to have this route, it is assumed to exist, and the result
-     * is a JSON object without fields.
+     * belongs to another user, the result is a JSON object without fields.
      */
     Optional<JsonNode> findResource(String path) throws SalesException {
         try {
             return Optional.of(get(path));
         } catch (SalesException e) {
-            if (e.status() == 403 || e.reason().equals("no-such-route")) {
+            if (e.status() == 403) {
                 return Optional.of(newJsonObject());
             }
             if (e.status() == 404) {

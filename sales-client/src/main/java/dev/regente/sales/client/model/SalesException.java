@@ -49,6 +49,8 @@ public final class SalesException extends Exception {
         FOREIGN_REDIRECT,
         /** A response that violates the protocol. Arguments: the node, the invalid part of the response. */
         BAD_REPLY,
+        /** This JVM does not know the time zone of the servers. Arguments: the zone. */
+        UNKNOWN_ZONE,
         /** The command needs a session, but the user is not logged in. */
         NO_SESSION,
         /**

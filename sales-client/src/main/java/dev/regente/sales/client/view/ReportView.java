@@ -182,9 +182,7 @@ public record ReportView(LocalizedMessages texts) {
                 + formatHealth(cluster, self);
     }
 
-    /**
-     * Formats a node's replication lag, certificate expiry and problems. Nodes of older releases omit some of these.
-     */
+    /** Formats a node's replication lag, certificate expiry and problems. */
     private String formatHealth(JsonNode cluster, String self) {
         StringBuilder text = new StringBuilder();
         for (JsonNode node : cluster.path("nodes")) {

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
@@ -22,11 +21,8 @@ import org.dhatim.fastexcel.Worksheet;
  * every format, text that users entered is written so that a spreadsheet does not run it as a formula.
  */
 public abstract class SalesExportWriter implements Closeable {
-    private static final List<String> FIELDS =
-            List.of("id", "date", "store", "seller", "amount", "product", "note", "voided");
-
-    /** The optional columns at the end, which are left out if no sale has a value for them. */
-    private static final List<String> OPTIONAL = List.of("payment", "customer", "original");
+    private static final List<String> FIELDS = List.of(
+            "id", "date", "store", "seller", "amount", "product", "note", "voided", "payment", "customer", "original");
 
     /** The format of the file, which depends on the program that will read it. */
     public enum Form {
@@ -40,41 +36,22 @@ public abstract class SalesExportWriter implements Closeable {
         WORKBOOK
     }
 
-    private final List<String> fields;
+    private SalesExportWriter() {}
 
-    private SalesExportWriter(List<String> fields) {
-        this.fields = fields;
-    }
-
-    /**
-     * Opens a file for writing. If the file exists, its content is replaced.
-     *
-     * @param optional whether to write the optional columns (payment, customer and original sale); see {@link
-     *     #hasOptionalField}
-     */
-    public static SalesExportWriter open(Path file, Form form, boolean optional, LocalizedMessages texts)
-            throws IOException {
-        List<String> fields =
-                optional ? Stream.concat(FIELDS.stream(), OPTIONAL.stream()).toList() : FIELDS;
-        List<String> names =
-                List.of(texts.formatMessage("export.columns").split(",")).subList(0, fields.size());
+    /** Opens a file for writing. If the file exists, its content is replaced. */
+    public static SalesExportWriter open(Path file, Form form, LocalizedMessages texts) throws IOException {
+        List<String> names = List.of(texts.formatMessage("export.columns").split(","));
         return switch (form) {
-            case PROGRAMS -> new CsvFile(Files.newBufferedWriter(file), fields, fields, false);
-            case SPREADSHEET -> new CsvFile(Files.newBufferedWriter(file), fields, names, true);
-            case WORKBOOK ->
-                new WorkbookFile(Files.newOutputStream(file), texts.formatMessage("export.sheet"), fields, names);
+            case PROGRAMS -> new CsvFile(Files.newBufferedWriter(file), FIELDS, false);
+            case SPREADSHEET -> new CsvFile(Files.newBufferedWriter(file), names, true);
+            case WORKBOOK -> new WorkbookFile(Files.newOutputStream(file), texts.formatMessage("export.sheet"), names);
         };
-    }
-
-    /** Returns whether a sale has a value for one of the optional columns. */
-    public static boolean hasOptionalField(JsonNode sale) {
-        return OPTIONAL.stream().anyMatch(sale::hasNonNull);
     }
 
     /** Writes one sale, which is given as a JSON object from the server's list of sales. */
     public final void add(JsonNode sale) throws IOException {
         List<String> cells = new ArrayList<>();
-        for (String field : fields) {
+        for (String field : FIELDS) {
             // Only control characters are replaced, because they could break the line. All other text must stay
             // unchanged, because a later import compares it with the recorded sale.
             String text = sale.path(field).asText("").replaceAll("\\p{Cntrl}", " ");
@@ -93,8 +70,7 @@ public abstract class SalesExportWriter implements Closeable {
         private final BufferedWriter out;
         private final boolean spreadsheet;
 
-        CsvFile(BufferedWriter out, List<String> fields, List<String> names, boolean spreadsheet) throws IOException {
-            super(fields);
+        CsvFile(BufferedWriter out, List<String> names, boolean spreadsheet) throws IOException {
             this.out = out;
             this.spreadsheet = spreadsheet;
             out.write(spreadsheet ? "\uFEFF" : "");
@@ -142,8 +118,7 @@ public abstract class SalesExportWriter implements Closeable {
         private final Worksheet sheet;
         private int row;
 
-        WorkbookFile(OutputStream file, String title, List<String> fields, List<String> names) {
-            super(fields);
+        WorkbookFile(OutputStream file, String title, List<String> names) {
             out = new BufferedOutputStream(file);
             workbook = new Workbook(out, "Regente", "1.0");
             sheet = workbook.newWorksheet(title);

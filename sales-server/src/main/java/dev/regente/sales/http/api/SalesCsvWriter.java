@@ -5,7 +5,6 @@ import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cents;
 import dev.regente.sales.domain.Chain;
-import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.domain.Store;
@@ -14,7 +13,6 @@ import dev.regente.sales.file.text.CsvEscaper;
 import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +29,13 @@ final class SalesCsvWriter {
     private static final int AMOUNT_COLUMN = 7;
 
     private static final String COLUMNS =
-            "id,date,store,store_name,chain_name,seller,seller_name,amount,product,note,voided,void_reason";
-    private static final String DETAIL_COLUMNS = ",payment,customer,original";
+            "id,date,store,store_name,chain_name,seller,seller_name,amount,product,note,voided,void_reason"
+                    + ",payment,customer,original";
 
     /** The format of the file. */
     enum Form {
         /** The format for programs, with commas as separators and with decimal points. */
-        PROGRAMS(",", "", COLUMNS, DETAIL_COLUMNS),
+        PROGRAMS(",", "", COLUMNS),
         /**
          * The format for spreadsheets that use decimal commas, as Portuguese ones do. Spreadsheets need a byte order
          * mark to recognize UTF-8.
@@ -45,19 +43,17 @@ final class SalesCsvWriter {
         SPREADSHEET(
                 ";",
                 "\uFEFF",
-                "id;data;loja;nome_da_loja;rede;vendedor;nome_do_vendedor;valor;produto;observação;cancelada;motivo",
-                ";pagamento;cliente;original");
+                "id;data;loja;nome_da_loja;rede;vendedor;nome_do_vendedor;valor;produto;observação;cancelada;motivo"
+                        + ";pagamento;cliente;original");
 
         private final String separator;
         private final String byteOrderMark;
         private final String columns;
-        private final String detailColumns;
 
-        Form(String separator, String byteOrderMark, String columns, String detailColumns) {
+        Form(String separator, String byteOrderMark, String columns) {
             this.separator = separator;
             this.byteOrderMark = byteOrderMark;
             this.columns = columns;
-            this.detailColumns = detailColumns;
         }
 
         static Form parse(String name) {
@@ -74,12 +70,6 @@ final class SalesCsvWriter {
     private final Form form;
     private final Executor threads;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
-    /**
-     * Whether to write the columns for payment, customer and original sale, which release 0.1 did not have. For
-     * compatibility with old clients, they are omitted until the database has applied a log entry in a format that is
-     * newer than that of release 0.1.
-     */
-    private boolean detailColumns;
 
     // These maps cache names and stores that were read from the database.
     private final Map<Cpf, String> sellers = new HashMap<>();
@@ -115,11 +105,8 @@ final class SalesCsvWriter {
 
     private void writePage(SaleFilter filter, boolean first) {
         try {
-            StringBuilder text = new StringBuilder();
+            StringBuilder text = new StringBuilder(first ? form.byteOrderMark + form.columns + "\r\n" : "");
             List<SalesView.ListedSale> page = data.read(view -> {
-                if (first) {
-                    text.append(formatHeader(view));
-                }
                 List<SalesView.ListedSale> found = view.listSales(filter, PAGE_SIZE);
                 found.forEach(listed -> appendRow(text, listed.sale(), view));
                 return found;
@@ -142,15 +129,10 @@ final class SalesCsvWriter {
         }
     }
 
-    private String formatHeader(SalesView view) {
-        detailColumns = view.formatVersion() > CommandCodec.VERSION;
-        return form.byteOrderMark + form.columns + (detailColumns ? form.detailColumns : "") + "\r\n";
-    }
-
     private void appendRow(StringBuilder text, Sale sale, SalesView view) {
         Store store =
                 stores.computeIfAbsent(sale.store(), id -> view.findStore(id).orElseThrow());
-        List<String> fields = new ArrayList<>(List.of(
+        List<String> fields = List.of(
                 sale.id(),
                 sale.date().toString(),
                 sale.store(),
@@ -164,13 +146,10 @@ final class SalesCsvWriter {
                 sale.product(),
                 sale.note(),
                 sale.voided().isPresent() ? "yes" : "no",
-                sale.voided().map(Sale.Voiding::reason).orElse("")));
-        if (detailColumns) {
-            fields.addAll(List.of(
-                    sale.details().payment(),
-                    sale.details().customer(),
-                    sale.details().original()));
-        }
+                sale.voided().map(Sale.Voiding::reason).orElse(""),
+                sale.details().payment(),
+                sale.details().customer(),
+                sale.details().original());
         for (int i = 0; i < fields.size(); i++) {
             text.append(i == 0 ? "" : form.separator)
                     .append(i == AMOUNT_COLUMN ? formatAmount(fields.get(i)) : escapeField(fields.get(i)));
