@@ -46,6 +46,19 @@
       <version>${regente.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- only for FreePorts, which needs none of the kit's dependencies -->
+      <groupId>dev.regente</groupId>
+      <artifactId>test-kit</artifactId>
+      <version>${regente.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

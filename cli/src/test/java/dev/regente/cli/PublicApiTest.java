@@ -113,9 +113,7 @@ class PublicApiTest {
         String main = Election.class.getPackageName();
         SortedSet<String> expected = exported();
         expected.remove(main);
-        publishedTypes()
-                .filter(type -> type.packageName().equals(main) && !type.name().endsWith(".FreePorts"))
-                .forEach(type -> expected.add(type.name()));
+        publishedTypes().filter(type -> type.packageName().equals(main)).forEach(type -> expected.add(type.name()));
         expected.addAll(List.of(main + ".kernel.NodeId", main + ".kernel.Explanation"));
         String overview = Files.readString(MODULE.resolve("src/main/javadoc/overview.html"));
         assertThat(Pattern.compile("\\{@link ([\\w.]+)}")

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * reach the application. Used on the event loop only.
  */
 final class ClockJumpGrace {
-    private static final Log LOG = Log.of("dev.regente.election.Election");
+    private static final Log LOG = Log.of(ClockJumpGrace.class);
 
     private final @Nullable ClockJumpHandler handler;
     private final Executor loop;

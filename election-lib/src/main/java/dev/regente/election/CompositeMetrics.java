@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * propagated, and only the first such exception is logged.
  */
 final class CompositeMetrics implements ElectionMetrics, ElectionMeter.Listener {
-    private static final Log LOG = Log.of("dev.regente.election.Callbacks");
+    private static final Log LOG = Log.of(CompositeMetrics.class);
     static final CompositeMetrics NONE = new CompositeMetrics(List.of());
 
     private final List<ElectionMetrics> all;

@@ -1,7 +1,6 @@
 package dev.regente.election;
 
 import dev.regente.election.clocks.ClockComparison;
-import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.LeaseStore;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * One node's participation in the leader election of a cluster. This is the main entry point of the library.
@@ -317,67 +315,5 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     LocalElection local() {
         return local;
-    }
-
-    // --- deprecated aliases
-
-    /**
-     * Warms up the JVM for the first real failover, and returns the number of practice leaders that were elected.
-     *
-     * @deprecated use {@link ElectionControl#rehearse}
-     */
-    @Deprecated
-    public static int rehearse(Duration duration) {
-        return ElectionControl.rehearse(duration);
-    }
-
-    /**
-     * Prepares and checks the data directory, and returns whether this node has used the directory before.
-     *
-     * @deprecated use {@link ElectionControl#checkData}
-     */
-    @Deprecated
-    public boolean checkData() throws ElectionStartException {
-        return control.checkData();
-    }
-
-    /**
-     * Sends a request to the election. Returns false if the node does not run.
-     *
-     * @deprecated use {@link ElectionControl#request(ElectionRequest)}
-     */
-    @Deprecated
-    public boolean request(ElectionRequest request) {
-        return control.request(request);
-    }
-
-    /**
-     * Sends a request to an attached protocol.
-     *
-     * @deprecated use {@link Attachment#request(Ask)}
-     */
-    @Deprecated
-    public boolean ask(Attachment<?> attachment, Ask ask) {
-        return attachment.request(ask);
-    }
-
-    /**
-     * Sends a request, which {@code ask} creates on the event loop, to an attached protocol.
-     *
-     * @deprecated use {@link Attachment#request(Supplier)}
-     */
-    @Deprecated
-    public boolean ask(Attachment<?> attachment, Supplier<Ask> ask) {
-        return attachment.request(ask);
-    }
-
-    /**
-     * Cuts or restores the connections of this node, for tests and demonstrations.
-     *
-     * @deprecated use {@link ElectionControl#isolate}
-     */
-    @Deprecated
-    public void isolate(boolean isolated) {
-        control.isolate(isolated);
     }
 }

@@ -1,7 +1,6 @@
 package dev.regente.election;
 
 import dev.regente.election.confirmation.TermRecord;
-import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.storage.DataDirectory;
@@ -19,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Advanced operations on an {@link Election} that few applications need: direct requests, checks before the start, and
@@ -176,26 +174,6 @@ public final class ElectionControl {
         // Check the value here, because an exception on the loop would stop the node.
         Objects.requireNonNull(request, "request");
         return !local.state.hasLeft() && local.requireDriver().queueRequest(request);
-    }
-
-    /**
-     * Sends a request to an attached protocol.
-     *
-     * @deprecated use {@link Attachment#request(Ask)}
-     */
-    @Deprecated
-    public boolean request(Attachment<?> attachment, Ask ask) {
-        return attachment.request(ask);
-    }
-
-    /**
-     * Sends a request, which {@code ask} creates on the event loop, to an attached protocol.
-     *
-     * @deprecated use {@link Attachment#request(Supplier)}
-     */
-    @Deprecated
-    public boolean request(Attachment<?> attachment, Supplier<Ask> ask) {
-        return attachment.request(ask);
     }
 
     /** Cuts the connections of this node, like a pulled cable, or restores them. For tests and demonstrations. */

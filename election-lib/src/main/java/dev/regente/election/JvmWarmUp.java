@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
  * because a class whose initialization fails with an {@code OutOfMemoryError} can never be used again.
  */
 final class JvmWarmUp {
-    private static final Log LOG = Log.of("dev.regente.election.WarmUp");
+    private static final Log LOG = Log.of(JvmWarmUp.class);
     private static final int NODES = 3;
     /** The duration of the warm-up that a node starts by itself. */
     private static final Duration AUTOMATIC = Duration.ofMillis(150);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.regente.election.observe.Health;
+import dev.regente.election.tcp.LoopbackPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Holds nodes to {@code docs/library/lifecycle.md} while several threads, and the callbacks themselves, start, stop, close and transfer
  * at random. The seed fixes what each thread does; the system chooses how they interleave.
  */
-@SuppressWarnings("deprecation") // the test kit, which has the new FreePorts, depends on this module
 class LifecycleStressIT {
     private static final int THREADS = 3;
     private static final int STEPS = 25;
@@ -126,7 +126,7 @@ class LifecycleStressIT {
     @MethodSource("seeds")
     void contractHoldsUnderRandomCalls(int seed) throws Exception {
         int size = seed % 2 == 0 ? 1 : 3;
-        String peers = FreePorts.peers(size);
+        String peers = LoopbackPorts.peers(size);
         List<Application> nodes = new ArrayList<>();
         for (int node = 1; node <= size; node++) {
             nodes.add(new Application(node, peers, seed * 10L + node));
@@ -169,7 +169,7 @@ class LifecycleStressIT {
     void stuckCallbackShowsAndBlocksNoQuery() throws Exception {
         CountDownLatch began = new CountDownLatch(1);
         Semaphore release = new Semaphore(0);
-        try (Election election = builder(1, FreePorts.peers(1))
+        try (Election election = builder(1, LoopbackPorts.peers(1))
                 .onElected(lead -> {
                     began.countDown();
                     release.acquireUninterruptibly();

@@ -10,7 +10,6 @@ import java.util.function.IntSupplier;
  * A node that is used through JDK types only, so that it can run with the library of another class loader. Returns the
  * leader that it knows, or 0, and hands its lead over to another node.
  */
-@SuppressWarnings("deprecation") // of the names that both have
 public final class ReleasedNode implements IntSupplier, IntConsumer, AutoCloseable {
     private final Election election;
     private final Runnable end;
@@ -18,7 +17,7 @@ public final class ReleasedNode implements IntSupplier, IntConsumer, AutoCloseab
     /** Starts a node: with a key, one of many elections of the node; without a key, a single election. */
     public ReleasedNode(int id, String peers, Path data, Path key) throws ElectionStartException {
         ElectionBuilder builder = Election.builder("mixed")
-                .self(id)
+                .node(id)
                 .peers(peers)
                 .data(data)
                 .heartbeat(Duration.ofMillis(100))

@@ -85,7 +85,6 @@ class ThrowingCallbacksIT {
     @Test
     void eachCallbackOfTheBuilderThrows() {
         assertThat(Stream.of(ElectionBuilder.class.getMethods())
-                        .filter(method -> !method.isAnnotationPresent(Deprecated.class))
                         .filter(method -> Stream.of(method.getParameterTypes())
                                 .anyMatch(type -> type.isAnnotationPresent(FunctionalInterface.class)
                                         || type == ElectionMetrics.class))

@@ -10,8 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Warns of a guarded transaction that may be waiting for a frozen leader, once for each token. Thread-safe. */
 final class SlowTransactionWatch {
-    private static final Log LOG =
-            Log.of("dev.regente.election.fencing.JdbcGuard").alwaysQueued();
+    private static final Log LOG = Log.of(JdbcGuard.class).alwaysQueued();
     private static final int MAX_REMEMBERED = 10_000;
 
     private record Writer(String resource, long token) {}

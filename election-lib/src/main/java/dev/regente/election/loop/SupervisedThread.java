@@ -13,8 +13,7 @@ import java.util.function.Consumer;
  * creation.
  */
 public final class SupervisedThread {
-    /** The logger keeps the name that earlier releases gave it, because operators configure loggers by name. */
-    private static final Log LOG = Log.of("dev.regente.election.loop.LastingThread");
+    private static final Log LOG = Log.of(SupervisedThread.class);
 
     private static final long PAUSE_NANOS = 10_000_000L;
     /** Only one in this many failures is logged. With the pause after each failure, that is one line a minute. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * so it has a thread of its own. Used on the event loop only.
  */
 public final class AutomaticMemberChanges {
-    private static final Log LOG = Log.of("dev.regente.election.Election");
+    private static final Log LOG = Log.of(AutomaticMemberChanges.class);
     private static final long MAX_PAUSE_SECONDS = 30;
     private static final int MAX_LOGGED_STEPS = 32;
 

@@ -11,8 +11,7 @@ import java.util.concurrent.locks.LockSupport;
  * continues its work.
  */
 final class NodeShutdown {
-    /** The logger keeps its name from earlier releases, because operators configure loggers by name. */
-    private static final Log LOG = Log.of("dev.regente.election.runtime.NodeEnd");
+    private static final Log LOG = Log.of(NodeShutdown.class);
 
     /**
      * A failed node is closed and restarted only after {@link #MEMORY_PROBES} test allocations of this size have

@@ -43,8 +43,7 @@ final class DiskCopyDetector {
     /** The system property that is {@code false} on a file system whose inode numbers change at each mount. */
     static final String INODES_PROPERTY = "regente.stableInodes";
 
-    /** The logger keeps its name from earlier releases, because operators configure loggers by name. */
-    private static final Log LOG = Log.of("dev.regente.election.storage.DiskMarks");
+    private static final Log LOG = Log.of(DiskCopyDetector.class);
 
     private static final String FORMAT = "regente-marks 1";
     private static final String GENERATION_FILE = "/sys/firmware/qemu_fw_cfg/by_name/etc/vmgenid_guid/raw";

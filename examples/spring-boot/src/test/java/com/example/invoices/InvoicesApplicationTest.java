@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.regente.election.Election;
-import dev.regente.election.FreePorts;
 import dev.regente.election.Leadership;
 import dev.regente.election.spring.LeadershipEvent;
+import dev.regente.kit.FreePorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -36,7 +36,6 @@ class InvoicesApplicationTest {
     private ConfigurableApplicationContext second;
 
     @BeforeEach
-    @SuppressWarnings("deprecation") // the new FreePorts would bring the whole simulator
     void start() throws Exception {
         String peers = FreePorts.peers(2);
         first = start(1, peers);

@@ -20,7 +20,7 @@ import org.postgresql.PGConnection;
  * separate pools for reads, for writes and for health checks.
  */
 final class SharedDatabasePools {
-    private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.database.SharedConnections");
+    private static final QueuedLog LOG = QueuedLog.of(SharedDatabasePools.class);
 
     private static final int CONNECT_MILLIS = 5_000;
     /** The socket timeout, which is far longer than any statement of this program takes. */

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * committed, and waking a thread for each response would cost as much as sending the response. Thread-safe.
  */
 final class BatchingExecutor implements Executor {
-    private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.http.ShortTasks");
+    private static final QueuedLog LOG = QueuedLog.of(BatchingExecutor.class);
     private static final int TASKS_PER_THREAD = 8;
 
     private final Executor pool;

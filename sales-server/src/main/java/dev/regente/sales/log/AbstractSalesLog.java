@@ -36,8 +36,7 @@ import java.util.function.Supplier;
  * {@link #close} in that order.
  */
 public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
-    private static final QueuedLog LOG =
-            QueuedLog.of("dev.regente.sales.log.NodeLog").onAllThreads();
+    private static final QueuedLog LOG = QueuedLog.of(AbstractSalesLog.class).onAllThreads();
     private static final Leadership NO_LEADER = new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
 
     final NodeId self;

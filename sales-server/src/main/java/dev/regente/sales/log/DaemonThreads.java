@@ -9,8 +9,7 @@ import java.util.concurrent.ThreadFactory;
  * that handler exits the process.
  */
 public final class DaemonThreads {
-    private static final QueuedLog LOG =
-            QueuedLog.of("dev.regente.sales.log.Threads").onAllThreads();
+    private static final QueuedLog LOG = QueuedLog.of(DaemonThreads.class).onAllThreads();
 
     private DaemonThreads() {}
 

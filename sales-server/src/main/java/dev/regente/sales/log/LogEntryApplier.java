@@ -31,8 +31,7 @@ import java.util.function.Consumer;
  * keep serving data that no longer changes.
  */
 final class LogEntryApplier {
-    private static final QueuedLog LOG =
-            QueuedLog.of("dev.regente.sales.log.Applier").onAllThreads();
+    private static final QueuedLog LOG = QueuedLog.of(LogEntryApplier.class).onAllThreads();
     private static final int MAX_BATCH = 1024;
     /**
      * How long a transaction collects entries. A read that accepts stale data may miss a sale for up to this time after

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 final class SharedDatabaseMonitor implements AutoCloseable {
     private static final QueuedLog LOG =
-            QueuedLog.of("dev.regente.sales.log.DatabaseWatch").onAllThreads();
+            QueuedLog.of(SharedDatabaseMonitor.class).onAllThreads();
     private static final long CHECK_MILLIS = 1_000;
     /** The number of consecutive failed checks after which this node becomes ineligible. */
     private static final int FAILURES_BEFORE_REPORT = 2;

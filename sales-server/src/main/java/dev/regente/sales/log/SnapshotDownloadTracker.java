@@ -23,7 +23,7 @@ final class SnapshotDownloadTracker {
     static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private static final QueuedLog LOG =
-            QueuedLog.of("dev.regente.sales.log.SnapshotReceivers").onAllThreads();
+            QueuedLog.of(SnapshotDownloadTracker.class).onAllThreads();
 
     private static final class Receiver {
         private long needsAfter;

@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
  * failover is fast.
  */
 final class ServerWarmUp implements AutoCloseable {
-    private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.server.ServerRehearsal");
+    private static final QueuedLog LOG = QueuedLog.of(ServerWarmUp.class);
     private static final int NODES = 3;
     private static final int SALES_BETWEEN_HAND_OFFS = 4;
     private static final int HAND_OFFS = 6;

@@ -8,7 +8,6 @@ import dev.regente.election.ElectionBuilder;
 import dev.regente.election.Preemption;
 import dev.regente.election.Role;
 import dev.regente.election.Security;
-import dev.regente.election.kernel.Roster;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -125,11 +124,5 @@ class NodeOptionsTest {
         assertThatThrownBy(security::security)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("--tls-ca");
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void deprecatedRoleConverterStillWorks() {
-        assertThat(new RoleConverter().convert("Witness")).isEqualTo(Roster.Role.WITNESS);
     }
 }

@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.convert.DurationStyle;
 
 /**
  * The starter's configuration properties, which have the prefix {@code regente}.
@@ -56,88 +54,4 @@ public record ElectionProperties(
         @Nullable String reachableAt,
         @DefaultValue("true") boolean openPort,
         @Nullable String schema,
-        @DefaultValue("true") boolean createTables) {
-
-    /** Creates the properties. */
-    @ConstructorBinding
-    public ElectionProperties {}
-
-    /**
-     * Creates the properties with the defaults for {@code reachableAt}, {@code openPort}, {@code schema} and {@code
-     * createTables}.
-     */
-    public ElectionProperties(
-            String cluster,
-            int node,
-            @Nullable String peers,
-            boolean database,
-            @Nullable String bind,
-            @Nullable String advertise,
-            @Nullable Path data,
-            Safety safety,
-            Algorithm algorithm,
-            Duration heartbeat,
-            Duration timeout,
-            Duration lease,
-            @Nullable Path key,
-            boolean insecure,
-            @Nullable Path slots,
-            Duration stopTimeout) {
-        this(
-                cluster,
-                node,
-                peers,
-                database,
-                bind,
-                advertise,
-                data,
-                safety,
-                algorithm,
-                heartbeat,
-                timeout,
-                lease,
-                key,
-                insecure,
-                slots,
-                stopTimeout,
-                null,
-                true,
-                null,
-                true);
-    }
-
-    /** Creates the properties with the default {@code stopTimeout}, for an election without a database. */
-    public ElectionProperties(
-            String cluster,
-            int node,
-            String peers,
-            @Nullable String bind,
-            @Nullable String advertise,
-            @Nullable Path data,
-            Safety safety,
-            Algorithm algorithm,
-            Duration heartbeat,
-            Duration timeout,
-            Duration lease,
-            @Nullable Path key,
-            boolean insecure,
-            @Nullable Path slots) {
-        this(
-                cluster,
-                node,
-                peers,
-                false,
-                bind,
-                advertise,
-                data,
-                safety,
-                algorithm,
-                heartbeat,
-                timeout,
-                lease,
-                key,
-                insecure,
-                slots,
-                DurationStyle.detectAndParse(NodeSettings.DEFAULT_STOP_TIMEOUT));
-    }
-}
+        @DefaultValue("true") boolean createTables) {}

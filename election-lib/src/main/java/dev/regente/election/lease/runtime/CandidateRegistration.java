@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each method that uses the store blocks until the store answers. Used by one thread at a time.
  */
 public final class CandidateRegistration {
-    /** The logger keeps its name from earlier releases, because operators configure loggers by name. */
-    private static final Log LOG = Log.of("dev.regente.election.lease.runtime.Membership");
+    private static final Log LOG = Log.of(CandidateRegistration.class);
 
     private static final int MAX_CANDIDATES = 64;
     private static final int INTERVALS_UNTIL_DEAD = 6;

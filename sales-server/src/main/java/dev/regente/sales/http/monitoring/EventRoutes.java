@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
  * reads too slowly is disconnected and may reconnect.
  */
 public final class EventRoutes implements AutoCloseable {
-    private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.http.EventRoutes");
+    private static final QueuedLog LOG = QueuedLog.of(EventRoutes.class);
     private static final int MAX_LISTENERS = 64;
     private static final long TICK_MILLIS = 100;
     /**

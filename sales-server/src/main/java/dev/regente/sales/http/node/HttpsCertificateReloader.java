@@ -23,7 +23,7 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
  * says why. It also warns before the certificate expires.
  */
 public final class HttpsCertificateReloader implements AutoCloseable {
-    private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.http.Certificate");
+    private static final QueuedLog LOG = QueuedLog.of(HttpsCertificateReloader.class);
     private static final long CHECK_PERIOD_MILLIS = 2_000;
 
     private final ServerTls.Source source;

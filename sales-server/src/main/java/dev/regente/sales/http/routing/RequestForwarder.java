@@ -44,7 +44,7 @@ public final class RequestForwarder {
      */
     private static final int MAX_HOPS = 9;
 
-    private static final QueuedLog LOG = QueuedLog.of("dev.regente.sales.http.Forwarding");
+    private static final QueuedLog LOG = QueuedLog.of(RequestForwarder.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 

@@ -306,34 +306,4 @@ public final class Chart {
         }
         return below + PADDING + rows * LINE_HEIGHT;
     }
-
-    /** @deprecated use {@link #withLogarithmicAxes} */
-    @Deprecated
-    public Chart logarithmic(boolean x, boolean y) {
-        return withLogarithmicAxes(x, y);
-    }
-
-    /** @deprecated use {@link #withCategories} */
-    @Deprecated
-    public Chart classes(List<String> names) {
-        return withCategories(names);
-    }
-
-    /** @deprecated use {@link #addLine} */
-    @Deprecated
-    public Chart line(String name, List<Point> points) {
-        return addLine(name, points);
-    }
-
-    /** @deprecated use {@link #addPoints} */
-    @Deprecated
-    public Chart points(String name, List<Point> points) {
-        return addPoints(name, points);
-    }
-
-    /** @deprecated use {@link #toSvg} */
-    @Deprecated
-    public String svg() {
-        return toSvg();
-    }
 }

@@ -35,10 +35,4 @@ public record Proportion(long hits, long of) {
         return new ConfidenceInterval(
                 share, hits == 0 ? 0 : Math.max(0, middle - half), hits == of ? 1 : Math.min(1, middle + half));
     }
-
-    /** @deprecated use {@link #confidenceInterval} */
-    @Deprecated
-    public Interval interval() {
-        return Interval.of(confidenceInterval());
-    }
 }

@@ -138,46 +138,4 @@ public final class ResultTable {
                 .map(value -> formatCell(value).replace("|", "\\|"))
                 .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
-
-    /** @deprecated use {@link #addRow} */
-    @Deprecated
-    public ResultTable row(Object... values) {
-        return addRow(values);
-    }
-
-    /** @deprecated use {@link #rowCount} */
-    @Deprecated
-    public int size() {
-        return rowCount();
-    }
-
-    /** @deprecated use {@link #toCsv} */
-    @Deprecated
-    public String csv() {
-        return toCsv();
-    }
-
-    /** @deprecated use {@link #formatCsvLine} */
-    @Deprecated
-    public static String csv(List<?> values) {
-        return formatCsvLine(values);
-    }
-
-    /** @deprecated use {@link #toJsonLines} */
-    @Deprecated
-    public String jsonLines() {
-        return toJsonLines();
-    }
-
-    /** @deprecated use {@link #toLatex} */
-    @Deprecated
-    public String latex() {
-        return toLatex();
-    }
-
-    /** @deprecated use {@link #toMarkdown} */
-    @Deprecated
-    public String markdown() {
-        return toMarkdown();
-    }
 }

@@ -104,16 +104,4 @@ public class Sample {
         double half = size < 2 ? 0 : TDistribution.of(size - 1.0).inverseSurvivalProbability(0.025) * standardError();
         return new ConfidenceInterval(mean, mean - half, mean + half);
     }
-
-    /** @deprecated use {@link #standardDeviation} */
-    @Deprecated
-    public double deviation() {
-        return standardDeviation();
-    }
-
-    /** @deprecated use {@link #meanWithConfidenceInterval} */
-    @Deprecated
-    public Interval meanInterval() {
-        return Interval.of(meanWithConfidenceInterval());
-    }
 }

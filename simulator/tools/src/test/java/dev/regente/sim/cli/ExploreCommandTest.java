@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ExploreCommandTest extends CommandTest {
@@ -51,7 +50,6 @@ class ExploreCommandTest extends CommandTest {
         int status = sim(
                 "explore",
                 scenario.toString(),
-                "--no-estimate",
                 "--failures",
                 folder.resolve("failures").toString(),
                 "--json",
@@ -77,18 +75,15 @@ class ExploreCommandTest extends CommandTest {
                 "a-partition-makes-two-leaders",
                 "--nodes",
                 "3",
-                "--no-estimate",
                 "--failures",
                 folder.resolve("failures").toString());
         assertThat(status).as(err.toString()).isEqualTo(1);
         assertThat(out.toString()).contains("VIOLATED: one-leader-at-a-time");
     }
 
-    /** Options of earlier releases that no longer exist are ignored. */
-    @ParameterizedTest
-    @ValueSource(strings = {"--symmetry", "--reduce=sleep", "--no-estimate", "--strategy=dfs"})
-    void removedOptionsAreAcceptedWithoutEffect(String option) {
-        assertThat(sim("explore", "chang-roberts-rings", "--nodes", "3", option))
+    @Test
+    void depthFirstSearchFindsTheSameStates() {
+        assertThat(sim("explore", "chang-roberts-rings", "--nodes", "3", "--strategy=dfs"))
                 .isZero();
         assertThat(out.toString()).contains("1,311 generated, 798 distinct, depth 10");
     }
@@ -99,7 +94,7 @@ class ExploreCommandTest extends CommandTest {
         Path deep = Files.createDirectories(folder.resolve("a-course-on-distributed-systems".repeat(4)));
         Path scenario = Files.writeString(deep.resolve("classic.yaml"), CLASSIC);
         Path kept = folder.resolve("kept");
-        assertThat(sim("explore", scenario.toString(), "--no-estimate", "--failures", kept.toString()))
+        assertThat(sim("explore", scenario.toString(), "--failures", kept.toString()))
                 .isEqualTo(1);
         try (var files = Files.list(kept)) {
             assertThat(files.map(file -> file.getFileName().toString()))
@@ -203,14 +198,14 @@ class ExploreCommandTest extends CommandTest {
         "--memory, 2, the budget of 2 MiB is used up"
     })
     void exhaustedBudgetIsReportedAsIncomplete(String option, String value, String message) {
-        assertThat(sim("explore", "chang-roberts-tla", "--nodes", "7", "--no-estimate", option, value))
+        assertThat(sim("explore", "chang-roberts-tla", "--nodes", "7", option, value))
                 .isZero();
         assertThat(out.toString()).contains("NOT COMPLETE: " + message);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "nothing-of-this-name, --no-estimate, neither a file nor a bundled scenario",
+        "nothing-of-this-name, --nodes=3, neither a file nor a bundled scenario",
         "chang-roberts-tla, --nodes=9, 2 to 8 nodes",
         "chang-roberts-tla, --crashes=1, does not support the bound crashes",
         "chang-roberts-tla, --strategy=best, the strategy must be",

@@ -10,14 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.Environment;
-import org.springframework.stereotype.Component;
 
 /**
  * Finds the application's {@code DataSource}, which is its only one or the {@code @Primary} one, and owns Regente's
  * dedicated connections to that database.
  */
-@Component(
-        "dev.regente.election.spring.ApplicationDatabase") // The bean keeps the name that it has in earlier releases.
 public final class ApplicationDatabase implements AutoCloseable {
     private final ObjectProvider<DataSource> databases;
     private final boolean usesDedicatedConnections;

@@ -28,7 +28,7 @@ public final class DedicatedConnections implements AutoCloseable {
     public static final boolean HAS_HIKARI =
             ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", DedicatedConnections.class.getClassLoader());
 
-    private static final QueuedLog LOG = QueuedLog.of("dev.regente.election.spring.OwnConnections");
+    private static final QueuedLog LOG = QueuedLog.of(DedicatedConnections.class);
     private static final long RETRY_SECONDS = 10;
     /**
      * How often the check is attempted. One attempt is not enough, because another instance may overwrite the random

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.springframework.stereotype.Component;
 
 /**
  * Tracks which resources are blocked by a database lock, so that the health indicator can report them. To check a
@@ -19,10 +18,8 @@ import org.springframework.stereotype.Component;
  * to wait for that lock. If a wait of a second or more ends with an exception, the resource stays listed for another
  * minute. A wait for the application's own rows cannot be seen, so a slow transaction only gets a warning. Thread-safe.
  */
-@Component("dev.regente.election.spring.FenceWaits") // the bean name of earlier releases
 public final class FenceWaits {
-    private static final QueuedLog LOG =
-            QueuedLog.of("dev.regente.election.fencing.JdbcGuard").onAllThreads();
+    private static final QueuedLog LOG = QueuedLog.of(FenceWaits.class).onAllThreads();
     private static final long LONG_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Map<String, Long> waitingSince = new ConcurrentHashMap<>();
