@@ -34,14 +34,6 @@ export default defineConfig({
     html: false,
     theme: {light: 'github-light-high-contrast', dark: 'github-dark-high-contrast'},
     config(markdown) {
-      // The only HTML of the pages is the anchor of a section that has moved.
-      markdown.inline.ruler.push('moved_anchor', (state, silent) => {
-        const [anchor] = state.src.slice(state.pos, state.posMax).match(/^<a id="[\p{L}\d-]+"><\/a>/u) ?? [];
-        if (!anchor) return false;
-        if (!silent) state.push('html_inline', '', 0).content = anchor;
-        state.pos += anchor.length;
-        return true;
-      });
       const {fence, link_open: link} = markdown.renderer.rules;
       markdown.renderer.rules.fence = (tokens, i, ...rest) =>
         tokens[i].info === 'mermaid' ? `<Diagram text="${encodeURIComponent(tokens[i].content)}"/>` : fence(tokens, i, ...rest);

@@ -33,9 +33,7 @@ public final class MarkdownLinks {
             Path destination = file.isEmpty() ? page : page.resolveSibling(file).normalize();
             if (!Files.exists(destination)) {
                 dead.add(page + " -> " + target);
-            } else if (hash >= 0
-                    && !anchors(destination).contains(target.substring(hash + 1))
-                    && !Files.readString(destination).contains("<a id=\"" + target.substring(hash + 1) + "\"></a>")) {
+            } else if (hash >= 0 && !anchors(destination).contains(target.substring(hash + 1))) {
                 dead.add(page + " -> " + target + " (no such heading)");
             }
         }

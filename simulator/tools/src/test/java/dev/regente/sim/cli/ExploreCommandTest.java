@@ -81,13 +81,6 @@ class ExploreCommandTest extends CommandTest {
         assertThat(out.toString()).contains("VIOLATED: one-leader-at-a-time");
     }
 
-    @Test
-    void depthFirstSearchFindsTheSameStates() {
-        assertThat(sim("explore", "chang-roberts-rings", "--nodes", "3", "--strategy=dfs"))
-                .isZero();
-        assertThat(out.toString()).contains("1,311 generated, 798 distinct, depth 10");
-    }
-
     /** Each property has its own file, even if the path of the scenario is long. */
     @Test
     void counterexampleFileIsNamedAfterItsProperty() throws IOException {

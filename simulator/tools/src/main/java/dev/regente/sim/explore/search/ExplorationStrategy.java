@@ -35,7 +35,7 @@ public enum ExplorationStrategy {
      */
     public static ExplorationStrategy of(String word) {
         return switch (word) {
-            case "bfs", "dfs" -> BFS;
+            case "bfs" -> BFS;
             case "pct" -> PCT;
             case "pos" -> POS;
             case "swarm" -> SWARM;
