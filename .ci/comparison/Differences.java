@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Compares the {@link RunResults} of two builds. Arguments: the directory with before.tsv and after.tsv, and the setting. */
+/** Compares the {@link RunResults} of two builds. Argument: the directory with before.tsv and after.tsv. */
 final class Differences {
     private static final int SHOWN = 3;
     private static final String ROW = "%-65s %5s %11s %7s %6s %7s  %s%n";
@@ -47,9 +47,9 @@ final class Differences {
             return after.leaderlessMillis() - before.leaderlessMillis();
         }
 
-        String toFile(String setting) {
+        String toFile() {
             return "# before: " + before.describe() + "\n# after:  " + after.describe() + "\n"
-                    + scenario.toYaml(setting);
+                    + scenario.toYaml();
         }
     }
 
@@ -68,9 +68,9 @@ final class Differences {
                 .toList();
         for (int i = 0; i < different.size(); i++) {
             Pair pair = different.get(i);
-            Path file = Files.writeString(directory.resolve(pair.before().seed() + ".yaml"), pair.toFile(args[1]));
+            Path file = Files.writeString(directory.resolve(pair.before().seed() + ".yaml"), pair.toFile());
             if (i < SHOWN) {
-                System.out.println("# " + file + "\n" + pair.toFile(args[1]));
+                System.out.println("# " + file + "\n" + pair.toFile());
             }
         }
         System.out.printf(

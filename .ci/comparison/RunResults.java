@@ -7,13 +7,12 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Runs drawn scenarios on the build in the class path, and prints a line for each. Arguments: first seed, count, setting. */
+/** Runs drawn scenarios on the build in the class path, and prints a line for each. Arguments: first seed, count. */
 final class RunResults {
     /** Adds up the time in which no running node holds the leadership. It schedules nothing, so it does not alter the run. */
     private static final class LeaderlessTime implements Checker {
@@ -43,22 +42,17 @@ final class RunResults {
     }
 
     public static void main(String[] args) {
-        String setting = args[2];
-        if (!setting.isEmpty() && !LibrarySettings.NAMES.contains(setting)) {
-            System.err.println("same-runs: " + setting + " is not one of the settings " + LibrarySettings.NAMES);
-            System.exit(2);
-        }
         long first = Long.parseLong(args[0]);
         for (long seed = first; seed < first + Integer.parseInt(args[1]); seed++) {
-            System.out.println(run(seed, setting).toLine());
+            System.out.println(run(seed).toLine());
         }
     }
 
-    private static Differences.Result run(long seed, String setting) {
+    private static Differences.Result run(long seed) {
         LeaderlessTime time = new LeaderlessTime();
         try {
             ScenarioRun.Outcome outcome = new ScenarioRun(
-                            ScenarioYaml.read("drawn", new DrawnScenario(seed).toYaml(setting)))
+                            ScenarioYaml.read("drawn", new DrawnScenario(seed).toYaml()))
                     .run(Choices.seeded(seed), List.of(time));
             String verdict = "violations " + list(outcome.violations()) + ", findings " + list(outcome.findings())
                     + ", met "

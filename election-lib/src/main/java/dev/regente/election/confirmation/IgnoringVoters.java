@@ -3,7 +3,6 @@ package dev.regente.election.confirmation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import java.util.List;
 import java.util.Set;
@@ -47,9 +46,7 @@ final class IgnoringVoters {
      */
     void onGreeting(NodeId from, Greeting greeting, boolean counts) {
         boolean namesOtherDisk = greeting.knownIdentity() != 0 && greeting.knownIdentity() != node.identity();
-        boolean isReported = node.hasVote()
-                && node.otherVoters().contains(from)
-                && !node.settings().has(LegacyBehaviour.OVERLOOKS_MISSED_REPLACEMENT);
+        boolean isReported = node.hasVote() && node.otherVoters().contains(from);
         if (namesOtherDisk && counts && isReported) {
             add(from);
         } else {

@@ -4,7 +4,6 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionMessage;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.TreeMap;
@@ -121,9 +120,7 @@ final class Peers {
     void replaceDisk(NodeId id, long identity) {
         boots.remove(id);
         lastHeardNanos.remove(id);
-        if (!node.settings().has(LegacyBehaviour.KEEPS_OUTDATED_VOTES)) {
-            forgetful.remove(id);
-        }
+        forgetful.remove(id);
         identityWriteTickets.put(id, voter.storeIdentity(id, identity));
     }
 

@@ -3,7 +3,6 @@ package dev.regente.election.confirmation;
 import static dev.regente.election.protocol.SavedFlags.optionalFlag;
 
 import dev.regente.election.kernel.StateFields;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 
 /**
@@ -28,7 +27,7 @@ final class RenewalCheck {
     }
 
     private boolean applies() {
-        return !node.settings().isLeased() && !node.settings().has(LegacyBehaviour.RENEWS_AGAINST_RIVAL);
+        return !node.settings().isLeased();
     }
 
     void onRenewed() {

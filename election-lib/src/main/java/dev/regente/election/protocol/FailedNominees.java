@@ -30,9 +30,7 @@ public final class FailedNominees {
     /** Returns whether a node whose answer is late has failed more than once since there was a leader. */
     public boolean isRepeatedlyLate(NodeId node) {
         SkipPeriod entry = nodes.get(node);
-        return entry != null
-                && entry.forNanos() > localNode.settings().timeoutNanos()
-                && !localNode.settings().has(LegacyBehaviour.IGNORES_LATE_OK);
+        return entry != null && entry.forNanos() > localNode.settings().timeoutNanos();
     }
 
     /** Records a failure of the given node. After its first failure, the node is skipped for one timeout. */

@@ -35,10 +35,8 @@ final class PreVoteTiming {
 
     void start() {
         stop();
-        if (!node.settings().has(LegacyBehaviour.IGNORES_ROUND_TRIPS)) {
-            isRunning = true;
-            sentNanos = node.now();
-        }
+        isRunning = true;
+        sentNanos = node.now();
     }
 
     /** Forgets all times, so that the model checker does not tell states apart by times that decide nothing. */

@@ -13,7 +13,6 @@ import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HopAck;
 import dev.regente.election.protocol.ElectionMessage.RingMessage;
 import dev.regente.election.protocol.ElectionNotice.Reason;
-import dev.regente.election.protocol.LegacyBehaviour;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -151,8 +150,7 @@ public abstract class ClassicRing extends ClassicKernel {
             explain("not-in-the-ring", "type", message.type());
         } else if (settings.hopNanos() == 0) {
             send(successors.get(0), message);
-        } else if (!settings.legacy().contains(LegacyBehaviour.FORWARDS_EVERY_COPY)
-                && countPendingCopies(message) >= MAX_COPIES) {
+        } else if (countPendingCopies(message) >= MAX_COPIES) {
             explain("dropped-copy", "type", message.type());
         } else {
             lastHop++;

@@ -3,11 +3,7 @@ package dev.regente.election.ring;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionSettings;
-import dev.regente.election.protocol.LegacyBehaviour;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The settings of a node in a textbook ring election (safety level {@code classic}). Durations are nanoseconds.
@@ -23,7 +19,6 @@ import java.util.TreeSet;
  * @param hopLimit the number of hops after which a message is dropped; 0 for no limit, as in the original papers
  * @param heartbeatNanos the time between two heartbeats of a leader; 0 for no failure detector
  * @param timeoutNanos how long a leader may be silent before it is suspected; not used without heartbeats
- * @param legacy what this node does as an earlier release did; empty outside the simulator
  */
 public record ClassicRingSettings(
         NodeId self,
@@ -35,8 +30,7 @@ public record ClassicRingSettings(
         int successors,
         int hopLimit,
         long heartbeatNanos,
-        long timeoutNanos,
-        Set<LegacyBehaviour> legacy) {
+        long timeoutNanos) {
 
     private static final int MAX_LAPS = 8;
 
@@ -44,7 +38,6 @@ public record ClassicRingSettings(
     public ClassicRingSettings {
         order = List.copyOf(order);
         observers = List.copyOf(observers);
-        legacy = Collections.unmodifiableSet(new TreeSet<>(legacy));
         if (order.isEmpty() || order.stream().distinct().count() != order.size()) {
             throw new IllegalArgumentException("a ring needs at least one node and no duplicates, but was " + order);
         }
@@ -58,32 +51,6 @@ public record ClassicRingSettings(
         if (value < least) {
             throw new IllegalArgumentException(name + " of a ring must be at least " + least + ", but is " + value);
         }
-    }
-
-    /** Creates settings without behaviour of earlier releases. */
-    public ClassicRingSettings(
-            NodeId self,
-            List<NodeId> order,
-            List<NodeId> observers,
-            boolean starts,
-            boolean mayLead,
-            long hopNanos,
-            int successors,
-            int hopLimit,
-            long heartbeatNanos,
-            long timeoutNanos) {
-        this(
-                self,
-                order,
-                observers,
-                starts,
-                mayLead,
-                hopNanos,
-                successors,
-                hopLimit,
-                heartbeatNanos,
-                timeoutNanos,
-                Set.of());
     }
 
     /**
@@ -108,7 +75,6 @@ public record ClassicRingSettings(
                 Math.max(1, order.size() - 1),
                 MAX_LAPS * order.size(),
                 settings.heartbeatNanos(),
-                settings.timeoutNanos(),
-                settings.legacy());
+                settings.timeoutNanos());
     }
 }

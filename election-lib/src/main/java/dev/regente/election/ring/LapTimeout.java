@@ -3,7 +3,6 @@ package dev.regente.election.ring;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionMessage.Nominated;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator.Confirmation;
 import java.util.Set;
@@ -54,8 +53,7 @@ final class LapTimeout {
     }
 
     private boolean isEnabled() {
-        return !node.settings().has(LegacyBehaviour.WAITS_FOR_SLOW_LAP)
-                && node.roster().voters().size() > SMALL_RING;
+        return node.roster().voters().size() > SMALL_RING;
     }
 
     void onLapSent() {
@@ -125,8 +123,7 @@ final class LapTimeout {
      * check, all nodes would wait for each other after a split vote.
      */
     boolean isNominationOutdated(Nominated lap) {
-        return !node.settings().has(LegacyBehaviour.ACCEPTS_OUTDATED_NOMINATION)
-                && node.roster().outranks(node.self(), lap.nominee())
+        return node.roster().outranks(node.self(), lap.nominee())
                 && confirmation.ownPreVoteAnswer().promisedTerm() > lap.aboveTerm();
     }
 

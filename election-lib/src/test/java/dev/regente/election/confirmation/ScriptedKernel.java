@@ -83,8 +83,7 @@ final class ScriptedKernel {
                 settings.preemption(),
                 false,
                 true,
-                settings.staggers(),
-                settings.legacy());
+                settings.staggers());
     }
 
     /** Starts a process, which is connected to nodes 1 and 2. */

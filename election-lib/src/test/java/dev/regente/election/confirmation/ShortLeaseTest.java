@@ -11,18 +11,15 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.Cannot;
 import dev.regente.election.protocol.ElectionMessage.Election;
 import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
-import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.PreCheck;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.LeaseExpired;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -135,48 +132,20 @@ class ShortLeaseTest {
         assertThat(receivers(node.on(new Event.LinkDown<>(N1)), PreCheck.class)).contains(2);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "3000, true, true, true",
-        "3000, true, false, false",
-        "3000, false, true, false",
-        "500, true, true, false"
-    })
-    void winnerOfRelease012WithLateAcknowledgementsStepsAsideForAnotherCandidate(
-            long timeoutMillis, boolean isAcknowledged, boolean otherMayLead, boolean stepsAside) {
-        node.settings = node.settings.withLegacy(Set.of(LegacyBehaviour.IGNORES_ROUND_TRIPS));
-        missAcknowledgements(timeoutMillis, isAcknowledged, otherMayLead);
-        assertThat(declinesNomination()).isEqualTo(stepsAside);
-    }
-
     @Test
     void winnerWithLateAcknowledgementsStaysACandidate() {
-        missAcknowledgements(3_000, true, true);
+        missAcknowledgements();
         assertThat(declinesNomination()).isFalse();
     }
 
-    private void missAcknowledgements(long timeoutMillis, boolean isAcknowledged, boolean otherMayLead) {
-        start(timeoutMillis);
+    private void missAcknowledgements() {
+        start(3_000);
         long term = node.campaign(1);
         node.receive(1, new VoteGranted(1, term));
         long sentNanos = node.effects.now();
         node.effects.pass(500);
-        if (isAcknowledged) {
-            node.receive(1, new HeartbeatAck(1, term, sentNanos, otherMayLead));
-        }
+        node.receive(1, new HeartbeatAck(1, term, sentNanos, true));
         node.fire(Candidate.DEADLINE);
-    }
-
-    @Test
-    void eachFurtherWinnerProlongsThePauseOfRelease012Once() {
-        winnerOfRelease012WithLateAcknowledgementsStepsAsideForAnotherCandidate(3_000, true, true, true);
-        assertThat(node.effects.timers()).containsEntry(CandidacyPause.END, 9_000L);
-        node.effects.pass(3_000);
-        for (long term = 2; term <= 3; term++) {
-            node.receive(2, new Heartbeat(term, 0, false, null));
-            node.effects.pass(1_000);
-        }
-        assertThat(node.effects.timers()).containsEntry(CandidacyPause.END, 13_000L);
     }
 
     /** The leader itself may be distant, if the preferred node has a close majority. */

@@ -15,7 +15,6 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionSettings;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.Rule;
@@ -214,8 +213,7 @@ final class TraceCluster {
                 settings.preemption(),
                 settings.drains(),
                 keepsNothing,
-                settings.staggers(),
-                settings.legacy());
+                settings.staggers());
     }
 
     /** Runs one command and returns its output, or {@code ok} if there is none. */
@@ -275,7 +273,7 @@ final class TraceCluster {
                 continue;
             }
             if (words[i].equals("stagger=off")) {
-                settings = settings.withStagger(false).withLegacy(LegacyBehaviour.NOMINATION_OF_0_5);
+                settings = settings.withStagger(false);
                 continue;
             }
             if (option[0].equals("preemption")) {

@@ -226,7 +226,7 @@ final class LogAdoption {
         switch (timer) {
             case ASK -> requestPromises();
             case FETCH -> {
-                doublings = state.config.fixedResend() ? 0 : Math.min(doublings + 1, MAX_DOUBLINGS);
+                doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
                 discardFailedSource("silent");
             }
             default -> {

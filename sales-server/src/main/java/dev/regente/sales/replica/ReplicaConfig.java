@@ -5,19 +5,11 @@ import java.time.Duration;
 /**
  * The timeouts and size limits of a replica of the log. Safety does not depend on them, and they may differ between
  * nodes.
- *
- * @param fixedResend whether unanswered messages are resent after fixed intervals. If false, the intervals adapt to
- *     slow links. Fixed intervals are needed to replay recorded simulations and to search all states of the protocol.
  */
-public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
+public record ReplicaConfig(Timing timing, Limits limits) {
 
     /** The defaults of a server. */
     public static final ReplicaConfig DEFAULTS = new ReplicaConfig(Timing.DEFAULTS, Limits.DEFAULTS);
-
-    /** Creates a configuration in which the delay before a message is resent adapts to the round-trip time. */
-    public ReplicaConfig(Timing timing, Limits limits) {
-        this(timing, limits, false);
-    }
 
     /**
      * Timeouts and intervals, in nanoseconds.

@@ -115,7 +115,8 @@ final class FailedRunReporter {
 
     private static void writeViewerPage(ScenarioRun run, RunFile recorded, Path file) throws IOException {
         try (RunOutputWriter page = new RunOutputWriter(recorded.scenario(), file, null)) {
-            page.finish(Replay.replayAndCompare(run, recorded, page.checkers()).outcome());
+            Replay.Result again = Replay.replayAndCompare(run, recorded, page.checkers());
+            page.finish(again.outcome(), again.differences());
         }
     }
 
@@ -155,7 +156,7 @@ final class FailedRunReporter {
      */
     static void replay(ScenarioRun run, RunFile file) {
         Replay.Result again = Replay.replayAndCompare(run, file, System.out::println);
-        again.differences().forEach(System.out::println);
+        again.differences().forEach(difference -> warn(findCallingTest(), Replay.DIFFERS + difference));
         if (!again.outcome().held()) {
             throw System.getProperty("regente.shrink") == null
                     ? new AssertionError(again.outcome().firstFailure())

@@ -77,11 +77,7 @@ class FormerFailuresTest {
     void secondRestoreOfTheLastVoterIsAStatedException() {
         Excuses excuses = new Excuses();
 
-        // The seed leads there only with the transfers of release 0.10.
-        Feature.draw(
-                        EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK),
-                        526940274,
-                        "cluster.settings.legacy-0-10=true")
+        Feature.draw(EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK), 6)
                 .check(new CheckedElection(Set.of(), () -> List.of(excuses)));
 
         assertThat(excuses.wereNeeded()).isTrue();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.support.Seeds;
+import dev.regente.support.SourceDefect;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -44,7 +45,7 @@ class ReadyVotersTest {
         int[] seeds = Seeds.of(60, 1_500);
         for (int seed : seeds) {
             for (NodeId victim : VOTERS) {
-                Verdict verdict = stopIfReady(runFaults(seed, ""), victim);
+                Verdict verdict = stopIfReady(runFaults(seed), victim);
                 assertThat(verdict)
                         .as("seed %d, after the stop of %s", seed, victim)
                         .isNotEqualTo(Verdict.NO_LEADER);
@@ -65,15 +66,16 @@ class ReadyVotersTest {
                 957_980_516 // only the ignored node notices that the connection has closed
             })
     void ignoredVoterStaysUnready(int seed) {
-        assertThat(runFaults(seed, "").areAllReady()).isFalse();
+        assertThat(runFaults(seed).areAllReady()).isFalse();
     }
 
     @Test
-    void checkFindsTheMissedReplacementOfRelease010() {
-        String legacy = ", settings: { legacy-0-10: true }";
+    void checkFindsAVoterThatOverlooksAMissedReplacement() {
+        SourceDefect defect =
+                SourceDefect.of("confirmation/IgnoringVoters", "namesOtherDisk && counts && isReported", "false");
 
-        assertThat(IntStream.rangeClosed(1, 60).anyMatch(seed -> VOTERS.stream()
-                        .anyMatch(victim -> stopIfReady(runFaults(seed, legacy), victim) == Verdict.NO_LEADER)))
+        assertThat(defect.run(() -> IntStream.rangeClosed(1, 60).anyMatch(seed -> VOTERS.stream()
+                        .anyMatch(victim -> stopIfReady(runFaults(seed), victim) == Verdict.NO_LEADER))))
                 .isTrue();
     }
 
@@ -81,7 +83,7 @@ class ReadyVotersTest {
     @Test
     void allAreReadyOnceTheLinksWorkAndTheAdviceIsFollowed() {
         for (int seed : Seeds.of(60, 1_500)) {
-            OperatedCluster cluster = runFaults(seed, "");
+            OperatedCluster cluster = runFaults(seed);
             repair(cluster);
 
             assertThat(cluster.holdsFor(READY_MILLIS, cluster::areAllReady))
@@ -162,14 +164,11 @@ class ReadyVotersTest {
     }
 
     /** Runs cuts, restarts, lost disks and forced replacements. Some cuts last; all nodes run at the end. */
-    private static OperatedCluster runFaults(int seed, String settings) {
+    private static OperatedCluster runFaults(int seed) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         OperatedCluster cluster = new OperatedCluster(
-                "algorithm: %s, safety: %s%s"
-                        .formatted(
-                                random.nextBoolean() ? "bully" : "ring",
-                                random.nextBoolean() ? "leased" : "tokens",
-                                settings),
+                "algorithm: %s, safety: %s"
+                        .formatted(random.nextBoolean() ? "bully" : "ring", random.nextBoolean() ? "leased" : "tokens"),
                 seed);
         cluster.runFor(3_000);
         for (int faults = 1 + random.nextInt(4); faults > 0; faults--) {

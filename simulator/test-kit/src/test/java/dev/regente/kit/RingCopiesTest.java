@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.SourceDefect;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,22 +41,11 @@ class RingCopiesTest {
     @ParameterizedTest
     @CsvSource({"ring, 5, true", "ring, 5, false", "ring, 8, true", "list-ring, 5, true"})
     void messagesAreBoundedOnlyByTheLimitOnCopies(String algorithm, int nodes, boolean silent) {
-        Scenario scenario = withoutAcknowledgements(algorithm, nodes, silent);
-        Scenario unlimited = scenario.with(scenario.cluster().withSetting(LibrarySettings.UNLIMITED_COPIES, "true"));
+        SourceDefect.Trial<String> failure = () -> findFailure(withoutAcknowledgements(algorithm, nodes, silent));
+        SourceDefect unlimited =
+                SourceDefect.of("ring/ClassicRing", "countPendingCopies(message) >= MAX_COPIES", "false");
 
-        assertThat(findFailure(scenario)).isEqualTo("none");
-        assertThat(findFailure(unlimited)).startsWith("messages-are-bounded");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"ring, leased", "bully, tokens", "database, leased"})
-    void otherSafetyLevelsIgnoreTheSetting(String algorithm, String safety) {
-        Scenario scenario = ScenarioYaml.read("test", """
-                name: an unused setting
-                until: 2s
-                cluster: {algorithm: %s, safety: %s, nodes: 3, settings: {unlimited-copies: maybe}}
-                """.formatted(algorithm, safety));
-
-        assertThat(findFailure(scenario)).isEqualTo("none");
+        assertThat(failure.get()).isEqualTo("none");
+        assertThat(unlimited.run(failure)).startsWith("messages-are-bounded");
     }
 }

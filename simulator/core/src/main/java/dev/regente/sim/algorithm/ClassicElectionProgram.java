@@ -47,9 +47,8 @@ public final class ClassicElectionProgram implements Program {
      */
     public static ClassicElectionProgram ofRing(Scenario scenario, boolean connected, Maker kernels) {
         Scenario.Cluster cluster = scenario.cluster();
-        boolean startsConnected = cluster.ids().size() > MOST_ANNOUNCED
-                && !cluster.detector().oracle()
-                && !scenario.network().announcesConnections();
+        boolean startsConnected =
+                cluster.ids().size() > MOST_ANNOUNCED && !cluster.detector().oracle();
         return new ClassicElectionProgram(cluster, connected, startsConnected, kernels);
     }
 

@@ -6,14 +6,12 @@ import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HopAck;
 import dev.regente.election.protocol.ElectionMessage.RingMessage;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.ring.ClassicRing;
 import dev.regente.election.ring.ClassicRingSettings;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.EnumSet;
@@ -130,10 +128,7 @@ record ClassicRingAlgorithm(
                             : Math.max(1, cluster.ids().size() - 1),
                     0,
                     cluster.heartbeatNanos(),
-                    cluster.timeoutNanos(),
-                    LibrarySettings.isOn(cluster, LibrarySettings.UNLIMITED_COPIES)
-                            ? Set.of(LegacyBehaviour.FORWARDS_EVERY_COPY)
-                            : Set.of());
+                    cluster.timeoutNanos());
             return kernel.create(
                     settings,
                     first && !isRejoining ? cluster.initialLeader() : null,

@@ -30,11 +30,6 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
      * @param corruptPpm probability that a message arrives damaged; the receiver drops it because of its checksum
      * @param topology which nodes have a link; messages between nodes without a link are lost
      * @param regions the latencies between regions, which replace {@code latency} on those links
-     * @param closeOvertakes whether peers may see a crashed node's connection close before they receive its last
-     *     messages. That cannot happen over TCP, but the simulator allowed it up to version 0.2
-     * @param announcesConnections whether a ring of more than {@link Program#MOST_ANNOUNCED} nodes gets an event for
-     *     each connection when it starts, as in the simulator up to version 0.5; otherwise such a ring starts with its
-     *     connections already open
      */
     public record Network(
             Latency latency,
@@ -45,35 +40,8 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
             boolean reorder,
             int corruptPpm,
             Topology topology,
-            Regions regions,
-            boolean closeOvertakes,
-            boolean announcesConnections) {
+            Regions regions) {
 
-        /** Creates a network with {@code announcesConnections} set to false. */
-        public Network(
-                Latency latency,
-                int lossPpm,
-                int duplicatePpm,
-                int stragglePpm,
-                long stragglerNanos,
-                boolean reorder,
-                int corruptPpm,
-                Topology topology,
-                Regions regions,
-                boolean closeOvertakes) {
-            this(
-                    latency,
-                    lossPpm,
-                    duplicatePpm,
-                    stragglePpm,
-                    stragglerNanos,
-                    reorder,
-                    corruptPpm,
-                    topology,
-                    regions,
-                    closeOvertakes,
-                    false);
-        }
         /** Creates a fully connected network with the same latency on all links. */
         public Network(
                 Latency latency,
@@ -92,8 +60,7 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
                     reorder,
                     corruptPpm,
                     new Topology.Complete(),
-                    Regions.NONE,
-                    false);
+                    Regions.NONE);
         }
 
         /** Creates a network without damaged messages. */
@@ -120,32 +87,8 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
 
         /** Returns a copy with another topology and other regions. */
         public Network with(Topology links, Regions places) {
-            return with(links, places, closeOvertakes, announcesConnections);
-        }
-
-        /** Returns a copy with another value of {@code closeOvertakes}. */
-        public Network withCloseOvertaking(boolean overtakes) {
-            return with(topology, regions, overtakes, announcesConnections);
-        }
-
-        /** Returns a copy with another value of {@code announcesConnections}. */
-        public Network withAnnouncedConnections(boolean announces) {
-            return with(topology, regions, closeOvertakes, announces);
-        }
-
-        private Network with(Topology links, Regions places, boolean overtakes, boolean announces) {
             return new Network(
-                    latency,
-                    lossPpm,
-                    duplicatePpm,
-                    stragglePpm,
-                    stragglerNanos,
-                    reorder,
-                    corruptPpm,
-                    links,
-                    places,
-                    overtakes,
-                    announces);
+                    latency, lossPpm, duplicatePpm, stragglePpm, stragglerNanos, reorder, corruptPpm, links, places);
         }
 
         /** Returns the default latency, followed by the latencies that are configured between regions. */

@@ -34,8 +34,6 @@ final class SimNetwork {
     private final List<Held> held = new ArrayList<>();
     Interceptor interceptor;
     FailureDetector detector = FailureDetector.CONNECTIONS;
-    /** See {@link Simulation#withNetworkOfRelease09}. */
-    boolean predatesRelease010;
 
     private Object lastMessage;
     private long lastHash;
@@ -173,12 +171,8 @@ final class SimNetwork {
             SimLink link, String part, Object message, long number, Traffic.Count count) {
         QueuedEvent.Message created =
                 new QueuedEvent.Message(link, part, message, count, lastHash, number, simulation.currentEvent);
-        nameSender(created);
+        created.sender = link.from.runsUnderOwnId() ? null : link.from.runsAs;
         return created;
-    }
-
-    private static void nameSender(QueuedEvent.Message message) {
-        message.sender = message.link.from.runsUnderOwnId() ? null : message.link.from.runsAs;
     }
 
     /** A message that is held back, and the id under which the interceptor asked to hold it. */
@@ -209,9 +203,6 @@ final class SimNetwork {
         held.clear();
         for (Held each : waiting) {
             if (each.by() == by) {
-                if (predatesRelease010) {
-                    nameSender(each.message());
-                }
                 simulation.queue.add(each.message(), simulation.now);
             } else {
                 held.add(each);
@@ -312,7 +303,7 @@ final class SimNetwork {
      * Returns whether a node gets the last messages of a connection before it learns that the connection has closed.
      */
     boolean deliversMessagesBeforeClose() {
-        return !detector.oracle() && !simulation.network.closeOvertakes();
+        return !detector.oracle();
     }
 
     /** Returns for how much longer the oracle may suspect running nodes; zero or less once it is accurate. */
@@ -334,7 +325,7 @@ final class SimNetwork {
             if (link == null || !peer.up) {
                 continue;
             }
-            if (link.connectedTo == 0 && detector.oracle() && !predatesRelease010) {
+            if (link.connectedTo == 0 && detector.oracle()) {
                 // The peer's HINT_UP is still queued, and will be dropped. The oracle reports the crash all the same.
                 link.connectedTo = ended.incarnation;
             }

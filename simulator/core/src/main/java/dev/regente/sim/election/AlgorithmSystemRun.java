@@ -10,14 +10,12 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
-import dev.regente.sim.internal.EarlierRelease;
 import dev.regente.sim.property.Evidence;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Scenario;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,25 +70,9 @@ public final class AlgorithmSystemRun implements SystemRun, Checker {
         this.ofUserKernel = AlgorithmCatalog.usesUserKernel(scenario.cluster());
         this.algorithm = algorithm;
         this.program = algorithm.createProgram(scenario);
-        this.claims = AlgorithmCatalog.isBuiltIn(algorithm)
-                        && EarlierRelease.V0_11.covers(scenario.cluster().settings())
-                ? toClaimsOfRelease011(algorithm.claims(scenario))
-                : algorithm.claims(scenario);
+        this.claims = algorithm.claims(scenario);
         this.view = new LeaderView(scenario.cluster().initialLeader());
         this.warmUpNanos = scenario.warmUpNanos();
-    }
-
-    /** Up to release 0.11, an algorithm that assumes {@code no-crash} was blamed for the return of a node that began down. */
-    private static Map<String, Set<Assumption>> toClaimsOfRelease011(Map<String, Set<Assumption>> claims) {
-        Map<String, Set<Assumption>> earlier = new TreeMap<>(claims);
-        claims.forEach((property, assumptions) -> {
-            if (assumptions.contains(Assumption.NO_CRASH)) {
-                Set<Assumption> fewer = EnumSet.copyOf(assumptions);
-                fewer.remove(Assumption.NO_RESTART);
-                earlier.put(property, fewer);
-            }
-        });
-        return earlier;
     }
 
     @Override

@@ -98,8 +98,7 @@ final class DiskAssumptions implements Checker {
         long fresh = firstVoters.stream()
                 .filter(each -> !wasAdmitted(readRecord(each, world)))
                 .count();
-        boolean hasFounded = wasAdmitted(atCrash.get(node))
-                || (!disturbances.predatesRelease012 && isKnownToAdmittedVoter(node, world));
+        boolean hasFounded = wasAdmitted(atCrash.get(node)) || isKnownToAdmittedVoter(node, world);
         if (record.isEmpty() && hasFounded && 2 * fresh > firstVoters.size()) {
             mayFoundAgain.put(node, fresh);
         }
@@ -119,8 +118,7 @@ final class DiskAssumptions implements Checker {
     private void checkSecondCluster(NodeId node, ElectionKernel kernel, World world) {
         if (kernel.isAdmitted()) {
             long fresh = mayFoundAgain.remove(node);
-            boolean hasReachedSurvivor =
-                    !disturbances.predatesRelease011 && disturbances.admissions.hasHeardOfEarlierDisk(node, world);
+            boolean hasReachedSurvivor = disturbances.admissions.hasHeardOfEarlierDisk(node, world);
             // A replacement takes over the term of the others; a founder begins without one.
             if (kernel.termRecord().promisedTerm() == 0 && !hasReachedSurvivor) {
                 markDisksLost(

@@ -54,7 +54,7 @@ public final class ElectionGuarantees {
     }
 
     /**
-     * Returns a copy of the given guarantees with the narrower excuses of release 0.11. Liveness needs only a majority of the
+     * Returns a copy of the given guarantees with narrower excuses. Liveness needs only a majority of the
      * disks, and harmed messages excuse a missing leader only if no majority is free of them, which the run's judge decides.
      */
     static Map<String, Set<Assumption>> narrowExcuses(Map<String, Set<Assumption>> claims) {

@@ -18,14 +18,12 @@ import java.util.Set;
  */
 final class SplitBrainCheck implements Checker {
     private final long boundNanos;
-    private final boolean judgesAtEnd;
     /** The two leaders that are connected; empty if there are none. */
     private List<NodeId> leaders = List.of();
 
     private long sinceNanos;
 
-    SplitBrainCheck(long boundNanos, boolean judgesAtEnd) {
-        this.judgesAtEnd = judgesAtEnd;
+    SplitBrainCheck(long boundNanos) {
         this.boundNanos = boundNanos;
     }
 
@@ -41,9 +39,7 @@ final class SplitBrainCheck implements Checker {
 
     @Override
     public void atEnd(World world) {
-        if (judgesAtEnd) {
-            judge(world);
-        }
+        judge(world);
     }
 
     private void judge(World world) {

@@ -93,7 +93,9 @@ public final class InteractiveRunSession {
         InteractiveRun opened;
         List<String> warnings = List.of();
         if (ask.has("run")) {
-            opened = InteractiveRun.of(RunFile.parse(ask.get("run").text()), brief);
+            RunFile recorded = RunFile.parse(ask.get("run").text());
+            opened = InteractiveRun.of(recorded, brief);
+            warnings = describeDifference(recorded, opened.finishAndRecord());
         } else {
             if (!ask.has("yaml")) {
                 throw new ScenarioException(
@@ -124,6 +126,19 @@ public final class InteractiveRunSession {
         return buildStateJson(0, true)
                 .with("warning", warnings.isEmpty() ? null : warnings.get(0))
                 .toString();
+    }
+
+    /** Returns a warning if the replay is another run than the recorded one. */
+    private static List<String> describeDifference(RunFile recorded, RunFile replayed) {
+        if (replayed.fingerprint().equals(recorded.fingerprint())) {
+            return List.of();
+        }
+        List<String> parts = new ArrayList<>(List.of("this replay differs from the recording"));
+        RunFile.describeOtherRelease(recorded.program()).ifPresent(parts::add);
+        if (!replayed.violation().equals(recorded.violation())) {
+            parts.add(RunFile.describeChangedViolation(recorded.violation(), replayed.violation()));
+        }
+        return List.of(String.join("; ", parts));
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
 import dev.regente.sim.core.Regions;
-import dev.regente.sim.internal.EarlierRelease;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.LibrarySettings;
@@ -23,9 +22,7 @@ final class DistantLinks {
 
     DistantLinks(Scenario scenario) {
         this.network = scenario.network();
-        boolean applies = network.latencies().size() > 1
-                && LibrarySettings.usesMajority(scenario.cluster())
-                && !EarlierRelease.V0_12.covers(scenario.cluster().settings());
+        boolean applies = network.latencies().size() > 1 && LibrarySettings.usesMajority(scenario.cluster());
         List<Latency> slow = applies
                 ? network.latencies().stream()
                         .filter(latency -> !isFastEnough(scenario, latency))

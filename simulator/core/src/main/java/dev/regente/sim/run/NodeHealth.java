@@ -6,7 +6,6 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
-import dev.regente.sim.internal.EarlierRelease;
 import dev.regente.sim.internal.NodeRoles;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
@@ -53,8 +52,6 @@ final class NodeHealth implements Checker {
     private final long boundNanos;
     private final boolean hasDatabase;
     private final boolean hasPreferredLeader;
-    private final boolean predatesRelease011;
-    private final boolean predatesRelease013;
     private final DistantLinks distantLinks;
     private final Map<NodeId, Problem> problems = new TreeMap<>();
     private final Map<NodeId, Problem> starvations = new TreeMap<>();
@@ -73,8 +70,6 @@ final class NodeHealth implements Checker {
         this.boundNanos = LibrarySettings.agreementBoundNanos(scenario.cluster());
         this.hasDatabase = scenario.cluster().algorithm().equals("database");
         this.hasPreferredLeader = scenario.cluster().preemption().equals("after-stable");
-        this.predatesRelease011 = LibrarySettings.predatesRelease011(scenario.cluster());
-        this.predatesRelease013 = EarlierRelease.V0_12.covers(cluster.settings());
         this.distantLinks = new DistantLinks(scenario);
     }
 
@@ -119,7 +114,6 @@ final class NodeHealth implements Checker {
     private Problem diagnoseStarvation(NodeId node) {
         long roundNanos = simulation.nodes().size() * eventNanos.getOrDefault(node, 0L);
         boolean counts = roundNanos > cluster.heartbeatNanos() * 3 / 2
-                && !predatesRelease013
                 && LibrarySettings.usesMajority(cluster)
                 && cluster.member(node).role() == Roster.Role.VOTER;
         return counts
@@ -177,7 +171,7 @@ final class NodeHealth implements Checker {
                     distantLinks.exist() ? Set.of(Assumption.ANSWERS_IN_TIME) : Set.of(Assumption.NO_MESSAGE_FAULTS));
             return harm != null && property.equals(BOUND) && !hasHealthyQuorum() ? OUTSIDE + harm : null;
         }
-        if (STABILITY.contains(property) && hasPreferredLeader && !hasDatabase && !predatesRelease011) {
+        if (STABILITY.contains(property) && hasPreferredLeader && !hasDatabase) {
             for (NodeId each : simulation.nodes()) {
                 if (needsSlowVoter(each) && outranksPossibleLeader(each)) {
                     return OUTSIDE + Assumption.ANSWERS_IN_TIME + ": the preferred leader " + each
@@ -193,8 +187,7 @@ final class NodeHealth implements Checker {
                     case "agreed-leader" -> (hasHealthyQuorum() || canFoundCluster()) && !doHealthyNodesAgree();
                     case "followed-within-bound", "no-votes-when-cut-off", "warned-before-loss" -> !isUnhealthyNode;
                     case "undisturbed-lead", "stable-leader" -> node == null || reachesHealthyQuorum(node);
-                    case "terms-bounded", "leader-changes-bounded" ->
-                        hasHealthyQuorum() && !(predatesRelease011 && hasSlowNode);
+                    case "terms-bounded", "leader-changes-bounded" -> hasHealthyQuorum();
                     case "one-leader-once-connected" -> hasHealthyQuorum() && !hasSlowNode;
                     default -> true;
                 };
@@ -250,8 +243,7 @@ final class NodeHealth implements Checker {
         List<NodeId> nodes = simulation.nodes().stream()
                 .filter(node -> cluster.member(node).role() != Roster.Role.OBSERVER)
                 .toList();
-        return !predatesRelease011
-                && !nodes.stream().filter(this::isAvailable).allMatch(roles::isWitness)
+        return !nodes.stream().filter(this::isAvailable).allMatch(roles::isWitness)
                 && assumptions.holds(Assumption.NO_DISK_LOSS)
                 && nodes.stream().filter(simulation::isUp).noneMatch(node -> system.hasRegainedVote(node, simulation))
                 && 2 * nodes.stream().filter(this::isAvailable).count() > nodes.size();
@@ -271,12 +263,12 @@ final class NodeHealth implements Checker {
             NodeId database = nodes.get(nodes.size() - 1);
             return !node.equals(database) && counts.test(database) && reaches(node, database);
         }
-        List<NodeId> voters = predatesRelease011 ? system.voters(simulation) : system.votersKnownTo(node, simulation);
+        List<NodeId> voters = system.votersKnownTo(node, simulation);
         List<NodeId> reached = voters.stream()
                 .filter(voter -> counts.test(voter) && reaches(node, voter))
-                .filter(voter -> predatesRelease011 || system.hasRegainedVote(voter, simulation))
+                .filter(voter -> system.hasRegainedVote(voter, simulation))
                 .toList();
-        return (predatesRelease011 || reached.contains(node)) && 2 * reached.size() > voters.size();
+        return reached.contains(node) && 2 * reached.size() > voters.size();
     }
 
     private boolean reaches(NodeId node, NodeId other) {

@@ -2,7 +2,6 @@ package dev.regente.sim.scenario;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.sim.internal.EarlierRelease;
 import java.util.List;
 import java.util.Locale;
 
@@ -26,7 +25,7 @@ final class MemberSettings {
 
     private static <T> T read(Scenario.Cluster cluster, NodeId node, String name, ValueFormat<T> format, T usual) {
         String text = cluster.settings().get(name);
-        if (text == null || !LibrarySettings.usesMajority(cluster) || EarlierRelease.V0_11.covers(cluster.settings())) {
+        if (text == null || !LibrarySettings.usesMajority(cluster)) {
             return usual;
         }
         String key = "cluster.settings." + name;

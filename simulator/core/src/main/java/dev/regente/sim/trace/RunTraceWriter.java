@@ -193,6 +193,18 @@ public final class RunTraceWriter implements Checker {
 
     /** Also marks those lines that did nothing which are {@code required}, so that no challenge is done without them. */
     public void writeSummary(ScenarioRun.Outcome outcome, Collection<String> required) {
+        write(finishAndSummarize(outcome, required));
+    }
+
+    /** Also lists the ways in which a replay differs from its recording, if there are any. */
+    public void writeReplaySummary(ScenarioRun.Outcome outcome, List<String> differences) {
+        List<JsonLine> lines = differences.stream()
+                .map(text -> new JsonLine().withWholeText("text", text))
+                .toList();
+        write(finishAndSummarize(outcome, List.of()).with("differences", lines.isEmpty() ? null : lines));
+    }
+
+    private JsonLine finishAndSummarize(ScenarioRun.Outcome outcome, Collection<String> required) {
         writeHeaderOnce();
         writeNewViolations(outcome.violations(), violations, false);
         writeNewViolations(outcome.findings(), findings, true);
@@ -219,7 +231,7 @@ public final class RunTraceWriter implements Checker {
                                     .with("required", required.contains(text) ? true : null))
                             .toList());
         }
-        write(summary);
+        return summary;
     }
 
     private JsonLine toJson(Occurrence o, World world) {

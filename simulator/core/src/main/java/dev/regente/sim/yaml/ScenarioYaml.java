@@ -1,6 +1,7 @@
 package dev.regente.sim.yaml;
 
 import dev.regente.sim.scenario.DataFiles;
+import dev.regente.sim.scenario.RemovedKeys;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioFormat;
@@ -36,13 +37,22 @@ public final class ScenarioYaml {
      * @param files reads the data files that the scenario names; null if the scenario may not refer to files
      */
     public static Scenario read(String source, String yaml, List<ScenarioSetting> settings, DataFiles files) {
+        return ScenarioFormat.read(ScenarioFormat.applySettings(parse(source, yaml, files), settings, files));
+    }
+
+    /** Reads the scenario that a recording or a counterexample of any release contains, given as its lines. */
+    public static Scenario readRecorded(String source, List<String> lines) {
+        return ScenarioFormat.read(RemovedKeys.strip(parse(source, String.join("\n", lines) + "\n", null)));
+    }
+
+    private static YamlTree parse(String source, String yaml, DataFiles files) {
         if (yaml.length() > MAX_CHARS) {
             throw new ScenarioException(
                     source + ": the scenario is too long; the limit is " + MAX_CHARS + " characters");
         }
         YamlTree root = YamlTree.parse(source, yaml, files);
         root.keys();
-        return ScenarioFormat.read(ScenarioFormat.applySettings(root, settings, files));
+        return root;
     }
 
     /** Formats a scenario canonically: all keys, in a fixed order. Equal scenarios have equal texts. */

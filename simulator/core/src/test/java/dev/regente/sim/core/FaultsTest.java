@@ -225,10 +225,6 @@ class FaultsTest {
         Conditions.Network slow = new Conditions.Network(Latency.fixed(20 * MILLI), 0, 0, 0, 1, false);
         assertThat(messagesAfterClose(slow, 0)).isZero();
         assertThat(messagesAfterClose(slow, 3 * MILLI)).as("a slow node").isZero();
-        assertThat(messagesAfterClose(slow.withCloseOvertaking(true), 0)).isPositive();
-        assertThat(messagesAfterClose(slow.withCloseOvertaking(true), 3 * MILLI))
-                .as("a slow node")
-                .isPositive();
     }
 
     /** Counts what node 1 still gets from the crashed node 2 after the report that their connection has closed. */
@@ -242,7 +238,10 @@ class FaultsTest {
                 after.add(o.kind());
             }
         });
+        run.run(200 * MILLI);
+        List<Long> received = receivedPings(run, TWO, ONE);
         run.run(1_000 * MILLI);
+        assertThat(received).as("pings that were in flight at the crash").isNotEmpty();
         assertThat(after).startsWith(Occurrence.Kind.LINK_DOWN);
         return Collections.frequency(after, Occurrence.Kind.RECEIVED);
     }

@@ -277,22 +277,21 @@ class CombinedFeaturesTest {
         assertThat(outcome.findings().get(0).detail()).contains("does not know the longer lease of n3");
     }
 
-    /** Release 0.9 delivered it under the id that the machine's next process had, here that of the receiver. */
-    @ParameterizedTest
-    @CsvSource({"false, none", "true, kernel-threw"})
-    void heldMessageKeepsTheIdOfItsSender(boolean isRecordedBy09, String failure) {
+    /** The next process of the sender's machine has the id of the receiver. */
+    @Test
+    void heldMessageKeepsTheIdOfItsSender() {
         Scenario scenario = ScenarioYaml.read("held", """
                 until: 4s
-                cluster: { nodes: 4, initial-leader: 3, settings: { legacy-0-9: %s } }
+                cluster: { nodes: 4, initial-leader: 3 }
                 faults:
                   - { at: 0s, match: HEARTBEAT 3--4, nth: 1, do: hold, for: 2s }
                   - { at: 500ms, members: [2, 3, 4] }
                   - { at: 1500ms, crash: 3, silent: true }
                   - { at: 1501ms, restart: 3, as: 4 }
                   - { at: 2s, release: HEARTBEAT 3--4 }
-                """.formatted(isRecordedBy09));
+                """);
 
-        assertThat(new ScenarioRun(scenario).run().firstFailure()).startsWith(failure);
+        assertThat(new ScenarioRun(scenario).run().firstFailure()).isEqualTo("none");
     }
 
     private static ScenarioRun.Outcome runWrapped(Scenario scenario, Consumer<SystemRun> change) {

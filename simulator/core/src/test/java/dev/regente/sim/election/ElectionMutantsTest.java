@@ -3,8 +3,6 @@ package dev.regente.sim.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.protocol.Rule;
-import dev.regente.sim.scenario.LibrarySettings;
-import dev.regente.sim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +70,16 @@ class ElectionMutantsTest {
         // NonVotingNodeTest has this one, which shows only after minutes.
         removed.add(Rule.PRE_VOTE_ONLY_IF_VOTING);
         // CombinedFeaturesTest, AdmissionTest or LossesDuringAChangeTest has a case for each of these.
-        removed.addAll(LaterRules.of(Scenario.Cluster.DEFAULT.withSetting(LibrarySettings.LEGACY_0_9, "true")));
+        removed.addAll(EnumSet.of(
+                Rule.ABOVE_TERMS_OF_OTHER_LISTS,
+                Rule.ASK_AGAIN_AFTER_CHANGE,
+                Rule.NOTICE_ONLY_FOR_KNOWN_DISK,
+                Rule.NO_GREETING_AFTER_REFUSAL,
+                Rule.LEASE_GRANTED_BEFORE_CHANGE,
+                Rule.NO_FOUNDING_AFTER_PROMISE,
+                Rule.ONLY_VOTER_BY_OWN_LIST,
+                Rule.MEMBERS_STORED_BEFORE_COMMIT,
+                Rule.VOTE_WITH_SAME_MEMBERS));
         assertThat(removed).containsExactlyInAnyOrder(Rule.values());
         assertThat(Arrays.stream(Rule.values()).mapToInt(Rule::number).distinct())
                 .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15);

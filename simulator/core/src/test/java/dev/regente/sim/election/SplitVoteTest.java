@@ -10,9 +10,6 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Interceptor;
 import dev.regente.sim.core.Simulation;
-import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.scenario.Scenario;
-import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,31 +40,5 @@ class SplitVoteTest {
             assertThat(run.violations()).isEmpty();
             assertThat(ElectionChecks.findAgreedLeader(run)).as("seed " + seed).isEqualTo(NodeId.of(2));
         }
-    }
-
-    /**
-     * The disks are slow. With {@code close-overtakes}, a heartbeat of the dead leader arrives after the end of its
-     * connection, so that a timeout passes; then two nodes campaign for one term. Neither waits for the dead leader's vote.
-     */
-    @ParameterizedTest
-    @ValueSource(longs = {346, 540, 583, 1909})
-    void splitVoteCostsNoTimeout(long seed) {
-        assertThat(millisToAgree(true, seed)).isBetween(600.0, 950.0);
-        assertThat(millisToAgree(false, seed)).isLessThan(200);
-    }
-
-    private static double millisToAgree(boolean closeOvertakes, long seed) {
-        Scenario scenario =
-                ScenarioYaml.read("the scenario", """
-                        name: split vote
-                        until: 8s
-                        cluster: { algorithm: ring, safety: tokens, nodes: 3, heartbeat: 100ms, timeout: 500ms }
-                        network: { latency: { uniform: [50us, 10ms] }, close-overtakes: %s }
-                        storage: { sync: { uniform: [1ms, 60ms] } }
-                        faults: [ { at: 3s, crash: leader } ]
-                        """.formatted(closeOvertakes)).withSeed(seed);
-        ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run();
-        assertThat(outcome.held()).isTrue();
-        return (Double) outcome.report().get("timeToAgreeMillis");
     }
 }

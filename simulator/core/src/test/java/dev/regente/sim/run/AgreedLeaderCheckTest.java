@@ -15,17 +15,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AgreedLeaderCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        100% | heal: all              | true  | false | false
-        100% | heal: all              | false | true  | true
-        0%   | heal: all              | false | true  | false
-        0%   | slow-node: all, by: 2s | true  | true  | false
-        0%   | slow-node: all, by: 2s | false | true  | true
+        100% | heal: all              | true
+        0%   | heal: all              | false
+        0%   | slow-node: all, by: 2s | true
         """)
-    void agreementFromBeforeTheFaultMustLast(
-            String loss, String fault, boolean asIn09, boolean holds, boolean isExcused) {
+    void agreementFromBeforeTheFaultMustLast(String loss, String fault, boolean isExcused) {
         String yaml =
-                "{ until: 15s, cluster: { initial-leader: 3, settings: { legacy-0-9: %s } }, network: { loss: %s }, faults: [{ at: 10ms, %s }] }"
-                        .formatted(asIn09, loss, fault);
+                "{ until: 15s, cluster: { initial-leader: 3 }, network: { loss: %s }, faults: [{ at: 10ms, %s }] }"
+                        .formatted(loss, fault);
         Scenario scenario = ScenarioYaml.read("test", yaml);
         // Other checks would notice first that there is no leader.
         SystemRun election = mock(SystemRun.class, delegatesTo(new ElectionSystem().open(scenario)));
@@ -33,7 +30,7 @@ class AgreedLeaderCheckTest {
         SystemUnderTest system = mock(SystemUnderTest.class);
         doReturn(election).when(system).open(scenario);
         ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run();
-        assertThat(outcome.firstFailure()).startsWith(holds ? "none" : "agreed-leader");
+        assertThat(outcome.firstFailure()).isEqualTo("none");
         assertThat(outcome.findings().stream().anyMatch(each -> each.property().equals("agreed-leader")))
                 .isEqualTo(isExcused);
     }

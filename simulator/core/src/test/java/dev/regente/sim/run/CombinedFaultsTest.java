@@ -29,11 +29,8 @@ class CombinedFaultsTest {
             { match: ACK, do: hold }, { at: 1s, release: Ack } | holds-at: { 4s: [agreed-leader] }
             { when: sent(ACK), members: [3] }, { at: 3s, crash: [1, 2] } | leader-at: { 4s: 3 }
             """)
-    void expectationHoldsExceptInARecordingOfAnEarlierRelease(String faults, String expect) {
+    void eachFaultKeepsItsEffectBesideTheOther(String faults, String expect) {
         assertThat(run("initial-leader: 3", faults, expect).firstFailure()).isEqualTo("none");
-        assertThat(run("initial-leader: 3, settings: { legacy-0-8: true }", faults, expect)
-                        .held())
-                .isFalse();
     }
 
     @ParameterizedTest

@@ -46,7 +46,6 @@ class JudgedGuaranteesTest {
         safety: leased      | { at: 0s, drift-clock: leader, by: 5% }              | [L1, S1, S2] | []           |
         safety: leased      | { at: 0s, restore: leader, to: 1s ago, silent: true } | [L1, S1, S2] | []          |
         safety: leased      | { at: 1s, restart: 1, as: 2 }                        | [L1, S1, S2] | []           |
-        settings: { legacy-0-10: true } | { at: 1s, jump-clock: 1, by: 1s }        | []           | []           |
         """)
     void guaranteeIsJudgedOrNamedWithItsReason(
             String cluster, String fault, String judged, String unjudged, String reason) {

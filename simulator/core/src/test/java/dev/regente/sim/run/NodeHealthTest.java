@@ -126,10 +126,10 @@ class NodeHealthTest {
         assertThat(new ScenarioRun(system, scenario).run().violations()).hasSize(alarms);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"roles: [voter, voter, witness]", "legacy-0-12: true"})
-    void starvedNodeIsNoExcuseIfItMayNotLeadOrInAnEarlierRelease(String setting) {
-        Scenario scenario = scenario("settings: { " + setting + " }", "{ at: 1s, slow-node: 3, by: 60ms }", "");
+    @Test
+    void starvedNodeIsNoExcuseIfItMayNotLead() {
+        Scenario scenario =
+                scenario("settings: { roles: [voter, voter, witness] }", "{ at: 1s, slow-node: 3, by: 60ms }", "");
         assertThat(runWithPlantedViolation(scenario, "leader-within-bound")).hasSize(1);
     }
 

@@ -1,13 +1,16 @@
 package dev.regente.sim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,13 +43,31 @@ class ReleasedFilesTest {
                 "0.5/list-ring-101.run",
                 "0.5/textbook-tie.run",
                 "0.6/bully-5.run",
-                "0.6/ring-5.run"
+                "0.6/ring-5.run",
+                "0.14/failover.run"
             })
     void recordedRunIsReadCompletely(String name) throws IOException {
-        assertThat(RunFile.parse(text(name)).toText()).isEqualTo(text(name));
+        String written = RunFile.parse(text(name)).toText();
+
+        assertThat(withoutVersionAndChecksum(written)).isEqualTo(withoutVersionAndChecksum(text(name)));
     }
 
-    /** Every scenario of that release, and one with every key. A recorded run of a scenario with another digest is refused. */
+    private static String withoutVersionAndChecksum(String recording) {
+        return recording.replaceAll("(?m)^(regente-run|regente|end) .*\\n", "");
+    }
+
+    @Test
+    void onlyARecordingMayHaveRemovedKeys() throws IOException {
+        String recording = text("0.14/removed-keys.run");
+        Scenario scenario = RunFile.parse(recording).scenario();
+
+        assertThat(scenario.cluster().algorithm()).isEqualTo("ring");
+        assertThat(scenario.cluster().settings()).isEmpty();
+        assertThatThrownBy(() -> ScenarioYaml.read("test", "network: { close-overtakes: true }"))
+                .hasMessageContaining("close-overtakes");
+    }
+
+    /** Every scenario of that release, and one with every key.  */
     @ParameterizedTest
     @CsvSource({"0.1/scenarios.txt, 62", "0.2/scenarios.txt, 65", "0.3/scenarios.txt, 65"})
     void scenariosKeepTheirDigests(String name, int count) throws IOException {

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.recording.MessageLabel;
-import dev.regente.sim.run.RunFile;
-import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.List;
@@ -276,20 +274,6 @@ class TextbookExerciseRunnerTest {
 
         assertThat(ENGLISH.describeProblem(answer)).contains(english);
         assertThat(new RoundCaptions(true).describeProblem(answer)).contains(portuguese);
-    }
-
-    @Test
-    void recordingKeepsTheRulesOfItsRelease() {
-        Scenario today = scenario("bully, nodes: 4, down: [4], starters: [1]", null);
-        Scenario legacy = today.with(
-                today.cluster().withLegacyTextbook(true).withStagger(false).withFixedResend(true));
-        assertThat(TextbookExerciseRunner.runAndRecordRounds(legacy).answer().rivals())
-                .isNotEmpty();
-        for (Scenario each : List.of(today, legacy, legacy.with(legacy.cluster().withLegacyTextbook(false)))) {
-            assertThat(RunFile.parse(RunFile.of(new ScenarioRun(each).run()).toText())
-                            .scenario())
-                    .isEqualTo(each);
-        }
     }
 
     @ParameterizedTest

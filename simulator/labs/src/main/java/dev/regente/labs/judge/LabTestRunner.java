@@ -20,7 +20,6 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemRun.Purpose;
 import dev.regente.sim.run.SystemUnderTest;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
@@ -153,9 +152,7 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
         List<Checker> all = new ArrayList<>(watchers);
         all.add(new FollowedLeaderCheck(lab.follows(), scenario.cluster()));
         all.addAll(List.of(system.successorCheck, system.clients));
-        // Faults and deadlines keep the meaning for which the tests were written, or grades could change.
-        Scenario graded = scenario.with(scenario.cluster().withSetting(LibrarySettings.LEGACY_0_8, "true"));
-        ScenarioRun.Outcome outcome = new ScenarioRun(system, graded).run(Choices.seeded(seed), all, MAX_EVENTS);
+        ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run(Choices.seeded(seed), all, MAX_EVENTS);
         kernels.endRun();
         String reason = findFailure(test, outcome, system.world, system.view);
         return new Run(outcome, reason == null ? system.clients.findMissingSale() : reason);
@@ -172,10 +169,7 @@ public record LabTestRunner(Lab lab, KernelFactory kernels) {
                     generateRandomIds(scenario.cluster().ids().size(), seed).toString()));
             scenario = test.scenarioForSeed(seed).scenario(settings);
         }
-        // The order of a timeout and a message at the same instant must not change, or grades could.
-        Scenario.Cluster cluster = scenario.cluster();
-        return scenario.with(cluster.hasTextbookRules() ? cluster.withLegacyTextbook(true) : cluster)
-                .withSeed(seed);
+        return scenario.withSeed(seed);
     }
 
     /**

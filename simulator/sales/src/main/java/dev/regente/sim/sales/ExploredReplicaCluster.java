@@ -56,12 +56,9 @@ final class ExploredReplicaCluster implements ExploredCluster {
         this.removed = Set.copyOf(removed);
         this.rejoins = rejoins;
         this.holders = holders.clone();
-        // Resend messages at fixed intervals, although the real server adapts the intervals. The search lets a timer
-        // fire at any moment, so fixed intervals cover the same behaviours, with fewer states.
         this.config = new ReplicaConfig(
                 ReplicaConfig.Timing.DEFAULTS,
-                new ReplicaConfig.Limits(entries, 1_000, 64, 2, 64, 20, 10_000, 8 * 1024 * 1024),
-                true);
+                new ReplicaConfig.Limits(entries, 1_000, 64, 2, 64, 20, 10_000, 8 * 1024 * 1024));
     }
 
     @Override

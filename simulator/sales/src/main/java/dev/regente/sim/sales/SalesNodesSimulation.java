@@ -48,7 +48,7 @@ final class SalesNodesSimulation extends SalesClusterSimulation {
     /** Creates a run whose replicas have the given safety rules switched off. */
     SalesNodesSimulation(Scenario scenario, Set<ReplicaRule> removed) {
         super(scenario, removed);
-        this.checker = new ReplicaChecker(() -> hasFixedMembers, backups, startsAsServer);
+        this.checker = new ReplicaChecker(() -> hasFixedMembers, backups, true);
     }
 
     @Override

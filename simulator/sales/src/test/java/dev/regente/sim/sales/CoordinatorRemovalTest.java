@@ -13,7 +13,6 @@ import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -65,12 +64,6 @@ class CoordinatorRemovalTest {
         Removal removal = run(fault, "timeout: 500ms");
         assertThat(removal.isDone).isTrue();
         assertThat(removal.transfers).isOne();
-    }
-
-    @Test
-    void removalOfRelease011WaitsForADistantFollower() {
-        assertThat(run("slow-link: 2->any, by: 120ms", "settings: { legacy-0-11: true }").isDone)
-                .isFalse();
     }
 
     /** The timeout is so long that the follower is not yet suspected when the wait ends. */

@@ -9,7 +9,6 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
@@ -204,13 +203,8 @@ class LostDisksTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("knownLosses")
-    void lossOfAnEarlierReleaseIsPrevented(String yaml) {
+    void knownLossIsPrevented(String yaml) {
         Scenario scenario = ScenarioYaml.read("loss", yaml + "system: sales-nodes\nseed: 3\nuntil: 32s\n");
         GeneratedRun.check(new SalesNodeSystem(), scenario);
-        Scenario released = scenario.with(scenario.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true"));
-        assertThat(new ScenarioRun(new SalesNodeSystem(), released).run().violations())
-                .as(scenario.name())
-                .extracting(Violation::property)
-                .containsAnyOf("Agreement", "NoLoss", "NotTruncated", "Linearizable", "one-leader-per-term");
     }
 }

@@ -2,30 +2,51 @@ package dev.regente.sim.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
+import dev.regente.sim.run.ScenarioRun;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs of sales nodes that a release recorded replay to the last event. */
+/** The recordings of all releases run on today's kernels. This module has all the systems that they name. */
+@Tag("slow")
 class ReleasedRunsTest {
+    private static final String RELEASED = "src/test/resources/released";
+
+    static List<Path> listRecordings() throws IOException {
+        try (Stream<Path> core = Files.walk(Path.of("../core", RELEASED));
+                Stream<Path> sales = Files.walk(Path.of(RELEASED))) {
+            return Stream.concat(core, sales)
+                    .filter(file -> file.toString().endsWith(".run"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "0.11/removal-beside-a-lagging-follower",
-                "0.11/restore-after-a-replacement",
-                "0.12/entry-overtakes-on-a-slow-node",
-                "0.12/third-voter-commits-at-once",
-                "0.12/vote-with-an-older-list"
-            })
-    void recordedRunReplays(String name) throws IOException {
-        try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
-            RunFile recorded = RunFile.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-            assertThat(Replay.replayAndCompare(recorded, line -> {}).differences())
-                    .isEmpty();
+    @MethodSource("listRecordings")
+    void recordingRunsAndNamesItsReleaseIfTheRunDiffers(Path file) throws IOException {
+        RunFile recorded = RunFiles.load(file);
+
+        Replay.Result replay = Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, List.of());
+
+        String differences = String.join("\n", replay.differences());
+        assertThat(recorded.program()).contains(file.getParent().getFileName().toString());
+        if (!replay.outcome().fingerprint().equals(recorded.fingerprint())) {
+            assertThat(differences).contains("Regente " + recorded.program() + " recorded the run");
+        }
+        if (replay.outcome().held() && !recorded.violation().equals(RunFile.NO_VIOLATION)) {
+            assertThat(differences).contains("the recorded violation no longer occurs: " + recorded.violation());
+        }
+        if (recorded.violation().equals(RunFile.NO_VIOLATION)) {
+            assertThat(replay.outcome().violations()).isEmpty();
         }
     }
 }

@@ -7,10 +7,10 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import dev.regente.support.SourceDefect;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -66,11 +66,15 @@ class SharedVoterTest {
     }
 
     @Test
-    void coordinatorsOfRelease09CompeteWithoutEnd() {
-        assertThat(IntStream.rangeClosed(1, 10)
-                        .mapToObj(SharedVoterTest::createScenario)
-                        .map(each -> each.with(each.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true")))
-                        .anyMatch(each -> countRenewalsInARow(each) > 5 * MOST_RENEWALS))
-                .isTrue();
+    void coordinatorsThatRenewAgainstARivalCompeteWithoutEnd() {
+        SourceDefect defect = SourceDefect.of(
+                        "confirmation/RenewalCheck", "return !node.settings().isLeased();", "return false;")
+                .and("confirmation/RoleChanges", "hasCampaignedAbove = true;", "")
+                .and("confirmation/LeadershipTransfers", "return !node.settings().isLeased();", "return false;");
+        int longest = defect.run(() -> IntStream.rangeClosed(1, 10)
+                .map(seed -> countRenewalsInARow(createScenario(seed)))
+                .max()
+                .orElseThrow());
+        assertThat(longest).isGreaterThan(5 * MOST_RENEWALS);
     }
 }

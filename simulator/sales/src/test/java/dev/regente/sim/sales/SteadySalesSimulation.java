@@ -38,7 +38,7 @@ final class SteadySalesSimulation extends SalesClusterSimulation {
 
     @Override
     public List<Checker> checkers() {
-        return List.of(new ReplicaChecker(() -> hasFixedMembers, backups, startsAsServer), new ElectionChecks(false));
+        return List.of(new ReplicaChecker(() -> hasFixedMembers, backups, true), new ElectionChecks(false));
     }
 
     @Override

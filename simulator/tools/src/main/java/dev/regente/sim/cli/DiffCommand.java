@@ -50,7 +50,7 @@ final class DiffCommand extends SimSubcommand {
             throw new IllegalArgumentException(
                     "the runs cannot be compared: one numbers its nodes from 0 and the other from 1, or they differ in cluster.wins; give both scenarios the same cluster.wins, or cluster.from-zero: true");
         }
-        RunDiff diff = new RunDiff(replayEvents(one), replayEvents(other));
+        RunDiff diff = new RunDiff(replayEvents(first, one), replayEvents(second, other));
         Consumer<String> out = line -> out().println(labels.relabelText(line));
         if (!diff.nodesInOnlyOneRun().isEmpty()) {
             out.accept(
@@ -84,9 +84,9 @@ final class DiffCommand extends SimSubcommand {
         }
     }
 
-    private static EventsByNode replayEvents(RunFile recorded) {
+    private EventsByNode replayEvents(Path file, RunFile recorded) {
         EventsByNode log = new EventsByNode();
-        Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, List.of(log));
+        printDifferences(file, Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, List.of(log)));
         return log;
     }
 }

@@ -64,8 +64,8 @@ final class ExportCommand extends SimSubcommand {
             try (RunOutputWriter files = new RunOutputWriter(recorded.scenario(), null, trace)) {
                 Replay.Result again =
                         Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, files.checkers());
-                files.finish(again.outcome());
-                printWarnings(again.differences());
+                files.finish(again.outcome(), again.differences());
+                printDifferences(file, again);
             }
             return TraceFile.read(trace);
         } finally {

@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -101,6 +100,10 @@ final class ReplayCommand extends SimSubcommand {
                 throw new IllegalArgumentException("this run has manual steps; --step, --until and --branch work only"
                         + " on automatic runs: use sim serve to branch this run");
             }
+            if (RunFile.describeOtherRelease(recorded.program()).isPresent()) {
+                // Say it before the first step, because the reader may never reach the event that differs.
+                printDifferences(file, Replay.replayAndCompare(recorded, line -> {}));
+            }
             return branches.isEmpty() ? replayStepwise(recorded, out) : replayWithChangedChoices(recorded, out);
         }
         return replayInFull(recorded, out);
@@ -110,35 +113,31 @@ final class ReplayCommand extends SimSubcommand {
         Scenario scenario = recorded.scenario();
         Optional<ExerciseResultRecorder> exercise =
                 Optional.of(scenario).filter(ExerciseResultRecorder::isExercise).map(ExerciseResultRecorder::new);
-        AtomicReference<Replay.Result> replayed = new AtomicReference<>();
-        view.runAndWriteFiles(scenario, out, watchers -> {
+        Replay.Result result = view.replayAndWriteFiles(scenario, out, watchers -> {
             List<Checker> all = new ArrayList<>(watchers);
             exercise.ifPresent(all::add);
-            replayed.set(Replay.replayAndCompare(new ScenarioRun(scenario), recorded, all));
-            return replayed.get().outcome();
+            return Replay.replayAndCompare(new ScenarioRun(scenario), recorded, all);
         });
-        Replay.Result result = replayed.get();
         RunPrinter printer = new RunPrinter(out, false);
         printer.printHeader(result.outcome());
+        result.differences().forEach(difference -> out.println(Replay.DIFFERS + difference));
         printer.printSummary(result.outcome());
-        if (result.differences().isEmpty()) {
-            out.println("the replay is identical to the recording");
-        }
-        result.differences().forEach(difference -> out.println("replay differs from the recording: " + difference));
-        if (!result.differences().isEmpty()) {
-            out.println("this result and the exit status are those of the new run");
-        }
+        out.println(
+                result.differences().isEmpty()
+                        ? "the replay is identical to the recording"
+                        : "this result and the exit status are those of the new run");
+        Optional<String> goneViolation = Optional.of("the recorded violation no longer occurs")
+                .filter(text -> !recorded.violation().equals(RunFile.NO_VIOLATION));
         printer.printVerdict(
-                result.outcome(),
-                exercise.map(ExerciseResultRecorder::computeAnswer).flatMap(new RoundCaptions(false)::describeProblem));
+                result.outcome(), goneViolation.or(() -> exercise.map(ExerciseResultRecorder::computeAnswer)
+                        .flatMap(new RoundCaptions(false)::describeProblem)));
         return result.outcome().held() ? SUCCESS : VIOLATED;
     }
 
     private int replayStepwise(RunFile recorded, PrintWriter out) throws IOException {
         Choices choices = Choices.replay(recorded.choices());
         ScenarioStepper run = new ScenarioStepper(recorded.scenario(), choices);
-        RunPrinter.printUnchecked(
-                recorded.scenario(), new ScenarioRun(recorded.scenario()).listUnchecked(), out::println);
+        RunPrinter.printUnchecked(new ScenarioRun(recorded.scenario()).listUnchecked(), out::println);
         Trace.Tail tail = new Trace.Tail(LINES_BEFORE);
         if (until != null) {
             Predicate<ScenarioStepper> place = StopConditionParser.parse(until);
@@ -164,8 +163,8 @@ final class ReplayCommand extends SimSubcommand {
         }
         choices.divergence()
                 .filter(where -> !run.isOver() || !where.contains("the recording ends"))
-                .ifPresent(where -> out.println("replay differs from the recording: it diverged " + where + "; "
-                        + Replay.describeLikelyCause(recorded)));
+                .ifPresent(where -> out.println(
+                        Replay.DIFFERS + "it diverged " + where + "; " + Replay.describeLikelyCause(recorded)));
         return run.hasPassedSoFar() ? SUCCESS : VIOLATED;
     }
 

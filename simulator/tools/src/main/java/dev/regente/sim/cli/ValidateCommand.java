@@ -104,8 +104,7 @@ final class ValidateCommand extends SimSubcommand {
         validation.recordRun(name, watcher -> {
             Replay.Result replayed =
                     Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, List.of(watcher));
-            replayed.differences()
-                    .forEach(difference -> err().println("replay differs from the recording: " + difference));
+            printDifferences(Path.of(name), replayed);
             return replayed.outcome();
         });
     }

@@ -2,6 +2,7 @@ package dev.regente.sim.cli;
 
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Trace;
+import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
@@ -62,6 +63,13 @@ final class ViewOptions {
      */
     ScenarioRun.Outcome runAndWriteFiles(
             Scenario scenario, PrintWriter out, Function<List<Checker>, ScenarioRun.Outcome> run) throws IOException {
+        return replayAndWriteFiles(scenario, out, watchers -> new Replay.Result(run.apply(watchers), List.of()))
+                .outcome();
+    }
+
+    /** Like {@link #runAndWriteFiles}, for a replay. The files say whether it differs from its recording. */
+    Replay.Result replayAndWriteFiles(Scenario scenario, PrintWriter out, Function<List<Checker>, Replay.Result> run)
+            throws IOException {
         boolean printed = PRINTED.equals(trace);
         Path file = trace == null || printed ? null : Path.of(trace);
         try (RunOutputWriter files = new RunOutputWriter(scenario, html, file)) {
@@ -70,9 +78,9 @@ final class ViewOptions {
                 watchers.add(
                         new Trace(line -> out.println(NodeLabels.of(scenario).relabelText(line))));
             }
-            ScenarioRun.Outcome outcome = run.apply(watchers);
-            files.finish(outcome);
-            return outcome;
+            Replay.Result result = run.apply(watchers);
+            files.finish(result.outcome(), result.differences());
+            return result;
         }
     }
 }

@@ -13,10 +13,14 @@ import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Repeats a recorded run and compares the result with the recorded one. */
 public final class Replay {
+    /** The words before each of the {@link Result#differences} where they are printed. */
+    public static final String DIFFERS = "replay differs from the recording: ";
+
     private Replay() {}
 
     /**
@@ -81,7 +85,7 @@ public final class Replay {
         }
         String violation = RunFile.of(outcome).violation();
         if (!stripDescription(violation).equals(stripDescription(file.violation()))) {
-            differences.add("recorded: " + file.violation() + "; now: " + violation);
+            differences.add(RunFile.describeChangedViolation(file.violation(), violation));
         }
         if (!outcome.fingerprint().equals(file.fingerprint())) {
             differences.add("recorded fingerprint " + file.fingerprint() + ", now " + outcome.fingerprint());
@@ -109,17 +113,15 @@ public final class Replay {
     }
 
     static String describeLikelyCause(RunFile file, String version, String jdk) {
+        Optional<String> otherRelease = RunFile.describeOtherRelease(file.program(), version);
         Scenario.Cluster cluster = file.scenario().cluster();
         boolean ownKernel = AlgorithmCatalog.usesUserKernel(cluster);
-        boolean otherVersion = version != null && file.program() != null && !version.equals(file.program());
         List<String> causes = new ArrayList<>();
-        if (ownKernel || !otherVersion) {
+        if (ownKernel || otherRelease.isEmpty()) {
             causes.add((ownKernel ? "your kernel " + cluster.algorithm() : "the simulated code")
                     + " has changed since the recording, or is not deterministic (sim twin checks that)");
         }
-        if (otherVersion) {
-            causes.add("Regente " + file.program() + " recorded the run, and this is Regente " + version);
-        }
+        otherRelease.ifPresent(causes::add);
         if (!jdk.equals(file.jdk())) {
             causes.add("Java " + file.jdk() + " recorded the run, and this is Java " + jdk);
         }

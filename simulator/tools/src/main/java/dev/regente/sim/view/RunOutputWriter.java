@@ -113,16 +113,25 @@ public final class RunOutputWriter implements AutoCloseable {
         return runTrace == null ? List.of() : List.of(runTrace);
     }
 
-    /** Finishes the files after the run has ended: appends the outcome to the trace, and writes the HTML page. */
-    public void finish(ScenarioRun.Outcome outcome) throws IOException {
+    /**
+     * Finishes the files after the run has ended: appends the outcome to the trace, and writes the HTML page.
+     *
+     * @param differences the ways in which a replay differs from its recording; empty for a new run
+     */
+    public void finish(ScenarioRun.Outcome outcome, List<String> differences) throws IOException {
         if (runTrace != null) {
-            runTrace.writeSummary(outcome);
+            runTrace.writeReplaySummary(outcome, differences);
         }
         if (page != null) {
             try (Writer out = Files.newBufferedWriter(html)) {
                 page.write(title, out);
             }
         }
+    }
+
+    /** Finishes the files of a new run. */
+    public void finish(ScenarioRun.Outcome outcome) throws IOException {
+        finish(outcome, List.of());
     }
 
     @Override

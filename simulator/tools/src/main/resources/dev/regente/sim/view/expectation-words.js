@@ -68,6 +68,11 @@ const ExpectationWords = {
     return end?.unchecked ? Words.either(["NOT CHECKED: {0}", "NÃO VERIFICADO: {0}"], [[...new Set(end.unchecked.map(each => say(each.text)))].join("; ")]) : "";
   },
 
+  /** Says that a replay is another run than the recorded one, and how. */
+  differences(end) {
+    return end?.differences ? Words.either(["NOT THE RECORDED RUN: {0}", "NÃO É A EXECUÇÃO GRAVADA: {0}"], [end.differences.map(each => each.text).join("; ")]) : "";
+  },
+
   /** Describes a fault that did nothing to a reader who has not seen the scenario's file. Other lines stay as they are. */
   idleFault(line) {
     if (!line.startsWith("{")) return line;

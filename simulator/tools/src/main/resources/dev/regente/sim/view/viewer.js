@@ -124,9 +124,9 @@ class Viewer {
     facts.push(Words.number(trace.size) + " " + Words.get("events").toLowerCase());
     const judged = end && end.held !== undefined;
     $("verdict").hidden = !judged;
-    $("verdict").textContent = judged ? Words.get(!end.held ? "notHeld" : end.unchecked ? "partlyHeld" : "allHeld") : "";
-    $("verdict").className = judged && end.held && !end.unchecked ? "good" : "bad";
-    $("unchecked").textContent = ExpectationWords.unchecked(end);
+    $("verdict").textContent = judged ? Words.get(!end.held ? "notHeld" : end.differences ? "newRunHeld" : end.unchecked ? "partlyHeld" : "allHeld") : "";
+    $("verdict").className = judged && end.held && !end.unchecked && !end.differences ? "good" : "bad";
+    $("unchecked").textContent = [ExpectationWords.differences(end), ExpectationWords.unchecked(end)].filter(Boolean).join(" · ");
     if (end && end.complete === false) facts.push(Words.get("truncated"));
     if (head.wallMillis) facts.push(new Date(head.wallMillis).toISOString().replace("T", " ").replace("Z", " UTC"));
     if (head.skewMillis) facts.push(Words.get("skew", head.skewMillis));

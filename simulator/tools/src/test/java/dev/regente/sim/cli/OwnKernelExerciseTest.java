@@ -141,12 +141,4 @@ class OwnKernelExerciseTest extends CommandTest {
                 .isZero();
         assertThat(out.toString()).contains("2 sends Election to 4.", "Leader: 1; all running nodes agree.");
     }
-
-    /** In this run, each timeout fired before the acknowledgement that arrived at the same instant. */
-    @Test
-    void recordingOfAnEarlierReleaseKeepsItsOrderOfEvents() {
-        assertThat(sim("replay", "src/test/resources/released/0.6/own-kernel-tie.run"))
-                .isZero();
-        assertThat(out.toString()).contains("the replay is identical");
-    }
 }

@@ -256,8 +256,8 @@ class ReplayCommandTest extends CommandTest {
                 other + String.format(Locale.ROOT, "end %08x%n", crc.getValue()),
                 "the scenario in the recorded run does not match its digest");
         assertRejected(
-                text.replace("regente-run 11", "regente-run 12"),
-                "recorded by another version of Regente, in the format \"regente-run 12\"");
+                text.replace("regente-run 12", "regente-run 13"),
+                "recorded by another version of Regente, in the format \"regente-run 13\"");
         assertRejected("name: a scenario\n", "this is not a recorded run");
         assertRejected("", "this is not a recorded run");
         Path binary = folder.resolve("binary.run");
@@ -290,20 +290,5 @@ class ReplayCommandTest extends CommandTest {
                     .asString()
                     .contains(message);
         }
-    }
-
-    /** Today's checks would fail this run, in which all nodes crash, or refuse its scenario. */
-    @Test
-    void releasedRecordingKeepsItsVerdictAndListsWhatWasNotChecked() throws Exception {
-        String file = Path.of(
-                        getClass().getResource("/released/0.7/unchecked.run").toURI())
-                .toString();
-        assertThat(sim("replay", file)).isZero();
-        assertThat(out.toString())
-                .contains(
-                        "identical to the recording",
-                        "NOT CHECKED: always terms-bounded",
-                        "judged as up to release 0.7")
-                .doesNotContain("all held", "as expected: always terms-bounded");
     }
 }

@@ -41,8 +41,6 @@ class ScenarioKeysIT extends CommandTest {
               starters: [2]
               without: [pre-check]
               stagger: false
-              fixed-resend: true
-              legacy-textbook: true
             network: { latency: 2ms }
             clocks: { skew: 1s }
             storage: { sync: 2ms }
@@ -54,11 +52,11 @@ class ScenarioKeysIT extends CommandTest {
     /** The keys from which the kernels are made, in a search as in a run. */
     private static final String KERNELS = "name system cluster.algorithm cluster.safety cluster.nodes cluster.ids"
             + " cluster.shuffle cluster.down cluster.heartbeat cluster.timeout cluster.lease cluster.preemption"
-            + " cluster.starters cluster.without cluster.settings cluster.stagger cluster.from-zero cluster.wins cluster.legacy-textbook";
+            + " cluster.starters cluster.without cluster.settings cluster.stagger cluster.from-zero cluster.wins";
 
     /** The keys that every simulated run uses. */
-    private static final String RUNS = KERNELS
-            + " until warm-up cluster.initial-leader cluster.detector cluster.fixed-resend network clocks storage faults workload";
+    private static final String RUNS =
+            KERNELS + " until warm-up cluster.initial-leader cluster.detector network clocks storage faults workload";
 
     @TempDir
     Path folder;

@@ -3,13 +3,10 @@ package dev.regente.sim.leasestore;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionSettings;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sim.election.NominationAlgorithm;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
 
 /** A drawn cluster with a lease store: its settings, its connections and the speed of its store. Times are in nanoseconds. */
 final class Deployment {
@@ -81,10 +78,7 @@ final class Deployment {
     /** The longest time for an answer of the store, which is below a quarter of the shortest lease. */
     final long slowestAnswer;
 
-    private final Predicate<NodeId> runsRelease012;
-
-    Deployment(Draw draw, Predicate<NodeId> runsRelease012) {
-        this.runsRelease012 = runsRelease012;
+    Deployment(Draw draw) {
         int count = draw.pick(1, 2, 2, 2, 3, 3, 3, 4, 5, 6, 7);
         store = NodeId.of(count + 1);
         isKubernetes = draw.coin();
@@ -140,12 +134,7 @@ final class Deployment {
     ElectionSettings settings(Instance instance) {
         Roster alone = new Roster(List.of(new Roster.Member(instance.id, Roster.Role.VOTER, instance.priority)));
         return ElectionSettings.of(instance.id, alone, isLeased ? SafetyLevel.LEASED : SafetyLevel.TOKENS)
-                .withTimes(heartbeat, timeout, instance.lease)
-                .withLegacy(runsRelease012(instance) ? LegacyBehaviour.ofRecording(true, 12) : Set.of());
-    }
-
-    boolean runsRelease012(Instance instance) {
-        return runsRelease012.test(instance.id);
+                .withTimes(heartbeat, timeout, instance.lease);
     }
 
     /** Returns the time between two renewals, as the real store asks for it. */

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.sim.leasestore.Verdict.Allowance;
 import dev.regente.sim.leasestore.Verdict.Excuse;
 import dev.regente.support.Seeds;
+import dev.regente.support.SourceDefect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +23,26 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class LeaseStoreViewsTest {
     private static final int[] SEEDS = Seeds.of(150, 10_000);
+
+    /** An instance follows the row's holder whether or not the row has changed, and does not poll while it waits. */
+    private static final SourceDefect MISREADS_ROW = SourceDefect.of(
+                    "lease/kernel/LeaseStoreAccess", "boolean isChanged =", "boolean isChanged = false &&")
+            .and(
+                    "lease/kernel/LeaseStoreAccess",
+                    "stopWaiting(); return Result.READ;",
+                    "if (answer.request() < request) return Result.IGNORED;")
+            .and(
+                    "lease/kernel/LeaseStateMachine",
+                    "if (access.row().holder() == null) { followRowHolder();",
+                    "{ followRowHolder();")
+            .and(
+                    "lease/kernel/LeaseStateMachine",
+                    "stagger.isWaiting(); if (lead.holdsToken() ||",
+                    "stagger.isWaiting(); if (isWaiting || lead.holdsToken() ||")
+            .and(
+                    "lease/kernel/LeaseStateMachine",
+                    "interval < thirdOfLease() || access.answerNanos() > interval / 4",
+                    "false");
 
     @Test
     void everyInstanceKnowsWhoLeads() {
@@ -46,7 +66,7 @@ class LeaseStoreViewsTest {
                     .as("runs with %s", excuse)
                     .isLessThanOrEqualTo(2 + (int) (excuse.mostPercent * SEEDS.length / 100));
         }
-        checkAllowancesAreRare(verdicts, Allowance.values());
+        checkAllowancesAreRare(verdicts);
         assertThat(counts.get("rest")).isGreaterThan(SEEDS.length * 9 / 10);
         for (String trait : List.of(
                 "ALL connections",
@@ -65,28 +85,8 @@ class LeaseStoreViewsTest {
         }
     }
 
-    @Test
-    void instancesOfTwoReleasesShareARow() {
-        checkAllowancesAreRare(
-                IntStream.of(Seeds.of(40, 2_000))
-                        .mapToObj(LeaseStoreViewsTest::checkTwoReleases)
-                        .toList(),
-                Allowance.SECOND_WAIT);
-    }
-
-    @Test
-    void onlyHeirOfRelease012MayWaitForTwoWholeLeases() {
-        assertThat(checkTwoReleases(178951825).allowances).contains(Allowance.SECOND_WAIT);
-    }
-
-    private static Verdict checkTwoReleases(int seed) {
-        Verdict verdict = StoreRun.judge(seed, node -> (node.number() + seed) % 2 == 0);
-        assertThat(verdict.misses).as("seed %d", seed).noneMatch(miss -> miss.matches("(S1|S2|L1|violation): .*"));
-        return verdict;
-    }
-
-    private static void checkAllowancesAreRare(List<Verdict> verdicts, Allowance... allowances) {
-        for (Allowance allowance : allowances) {
+    private static void checkAllowancesAreRare(List<Verdict> verdicts) {
+        for (Allowance allowance : Allowance.values()) {
             long runs = verdicts.stream()
                     .filter(each -> each.allowances.contains(allowance))
                     .count();
@@ -109,8 +109,9 @@ class LeaseStoreViewsTest {
         "408, names a dead leader for good",
         "2266, requests at rest"
     })
-    void checksFindTheDefectsOfRelease012(int seed, String miss) {
-        assertThat(StoreRun.judge(seed, node -> true).misses).anyMatch(each -> each.contains(miss));
+    @Tag("slow")
+    void checksFindInstancesThatMisreadTheRow(int seed, String miss) {
+        assertThat(MISREADS_ROW.run(() -> StoreRun.judge(seed).misses)).anyMatch(each -> each.contains(miss));
         assertThat(StoreRun.judge(seed).misses).isEmpty();
     }
 

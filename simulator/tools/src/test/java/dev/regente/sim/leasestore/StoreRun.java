@@ -21,7 +21,6 @@ import dev.regente.sim.leasestore.Deployment.Instance;
 import dev.regente.sim.leasestore.Verdict.Allowance;
 import dev.regente.sim.leasestore.Verdict.Excuse;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** One run of a {@link Deployment}, in four phases: faults, the wait for a leader, the end of that leader, and rest. */
 final class StoreRun implements Program {
@@ -32,9 +31,9 @@ final class StoreRun implements Program {
     private final StoreFaults faults;
     private final ViewChecker views;
 
-    private StoreRun(long seed, Predicate<NodeId> runsRelease012) {
+    private StoreRun(long seed) {
         draw = new Draw(seed);
-        deployment = new Deployment(draw, runsRelease012);
+        deployment = new Deployment(draw);
         Conditions conditions = Conditions.calm(deployment.store.number())
                 .with(new Conditions.Network(new Latency.Uniform(MILLI / 10, MILLI), 0, 0, 0, SECOND, false))
                 .with(new Conditions.Storage(Latency.fixed(MILLI / 10), true))
@@ -46,16 +45,12 @@ final class StoreRun implements Program {
     }
 
     static Verdict judge(long seed) {
-        return judge(seed, node -> false);
-    }
-
-    static Verdict judge(long seed, Predicate<NodeId> runsRelease012) {
-        return new StoreRun(seed, runsRelease012).judge();
+        return new StoreRun(seed).judge();
     }
 
     /** Plants a defect that the bounds do not know of: no request reaches the store. */
     static Verdict judgeWithDeafStore(long seed) {
-        StoreRun run = new StoreRun(seed, node -> false);
+        StoreRun run = new StoreRun(seed);
         run.simulation.intercept((from, to, type, message) ->
                 to.equals(run.deployment.store) ? Interceptor.Verdict.DROP : Interceptor.Verdict.PASS);
         return run.judge();
@@ -162,10 +157,6 @@ final class StoreRun implements Program {
     private boolean awaitLeaderAbove(long token, List<Instance> candidates) {
         long deadline = simulation.now() + boundOfL1(candidates);
         boolean isElected = stepUntilLeaderAbove(token, deadline);
-        if (!isElected && !candidates.isEmpty() && candidates.stream().allMatch(deployment::runsRelease012)) {
-            verdict.allowances.add(Allowance.SECOND_WAIT);
-            isElected = stepUntilLeaderAbove(token, deadline + 3 * deployment.slowestAnswer);
-        }
         verdict.demand(isElected, "L1: no leader");
         return isElected;
     }

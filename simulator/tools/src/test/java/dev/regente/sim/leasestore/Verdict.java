@@ -32,9 +32,7 @@ final class Verdict {
         /** At {@code leased}, a connected heir whose read is open at the kill can miss the last renewal, and needs a poll. */
         OPEN_READ,
         /** An instance that is cut off from the store and the leader nominates its peers, which then read the row. */
-        NOMINATIONS,
-        /** Release 0.12 can wait for two whole leases, each after an answer of the store, and then needs a third answer. */
-        SECOND_WAIT
+        NOMINATIONS
     }
 
     final List<String> misses = new ArrayList<>();

@@ -142,12 +142,9 @@ class InitialLeaderTest {
     }
 
     @Test
-    void initialLeaderHasWonNoElectionExceptInReleasedRecordings() {
+    void initialLeaderHasWonNoElection() {
         String expect = "expect: { sometimes: [elected(5)] }\n";
         assertThat(run("initial-leader: 5", expect).held()).isFalse();
-        assertThat(run("initial-leader: 5, settings: { legacy-checks: true }", expect)
-                        .held())
-                .isTrue();
         assertThat(run("initial-leader: 5", expect + "faults: [{ at: 1s, crash: all, for: 1s }]")
                         .held())
                 .isTrue();

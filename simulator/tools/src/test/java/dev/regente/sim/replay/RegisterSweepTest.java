@@ -112,14 +112,11 @@ class RegisterSweepTest {
         Scenario scenario = ElectionScenarios.database("leased", 2, 812876013);
         GeneratedRun.check(new ElectionSystem(), scenario);
 
-        Scenario.Cluster cluster = scenario.cluster();
-        for (Scenario.Cluster without :
-                List.of(cluster.without(List.of("above-own-release")), cluster.withSetting("legacy-0-9", "true"))) {
-            ScenarioRun.Outcome outcome = new ScenarioRun(scenario.with(without)).run();
-            assertThat(Stream.concat(outcome.violations().stream(), outcome.findings().stream()))
-                    .extracting(Violation::property)
-                    .contains("one-leader-at-a-time");
-        }
+        Scenario.Cluster without = scenario.cluster().without(List.of("above-own-release"));
+        ScenarioRun.Outcome outcome = new ScenarioRun(scenario.with(without)).run();
+        assertThat(Stream.concat(outcome.violations().stream(), outcome.findings().stream()))
+                .extracting(Violation::property)
+                .contains("one-leader-at-a-time");
     }
 
     /** The database forgets its last commits, but a candidate that still runs has seen each term that it forgets. */

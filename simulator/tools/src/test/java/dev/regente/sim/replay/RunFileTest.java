@@ -11,7 +11,6 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Fingerprint;
 import dev.regente.sim.core.Latency;
-import dev.regente.sim.explore.CounterexampleFile;
 import dev.regente.sim.files.BundledScenarios;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.run.RunFile;
@@ -19,7 +18,6 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.run.ToySystems;
 import dev.regente.sim.scenario.Fault;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.Target;
@@ -72,48 +70,6 @@ class RunFileTest {
     }
 
     @Test
-    void counterexampleOfAnEarlierReleaseIsReplayedWithoutStagger() {
-        Scenario scenario = Scenario.of("five", "election");
-        String rest = "system five\nbounds nodes=5\nviolation none\nbegin 0\n";
-        CounterexampleFile old = CounterexampleFile.parse("regente explore 1 0.5.0\n" + rest);
-        assertThat(old.applyFormatDefaults(scenario).cluster().staggers()).isFalse();
-        assertThat(old.toText()).startsWith("regente explore 1");
-        assertThat(CounterexampleFile.parse("regente explore 2\n" + rest).applyFormatDefaults(scenario))
-                .isEqualTo(scenario.with(scenario.cluster().withSetting(LibrarySettings.LEGACY_0_8, "true")));
-        assertThat(CounterexampleFile.parse("regente explore 3\n" + rest).applyFormatDefaults(scenario))
-                .isEqualTo(scenario.with(scenario.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true")));
-        assertThat(CounterexampleFile.parse("regente explore 4\n" + rest).applyFormatDefaults(scenario))
-                .isEqualTo(scenario.with(scenario.cluster().withSetting(LibrarySettings.LEGACY_0_10, "true")));
-        assertThat(CounterexampleFile.parse("regente explore 5\n" + rest).applyFormatDefaults(scenario))
-                .isEqualTo(scenario.with(scenario.cluster().withSetting("legacy-0-11", "true")));
-        assertThat(CounterexampleFile.parse("regente explore 6\n" + rest).applyFormatDefaults(scenario))
-                .isEqualTo(scenario.with(scenario.cluster().withSetting("legacy-0-12", "true")));
-        assertThat(CounterexampleFile.parse("regente explore 7\n" + rest).applyFormatDefaults(scenario))
-                .isEqualTo(scenario);
-    }
-
-    /** Up to format 2, closed connections overtook messages: such a run must be repeated as it was. */
-    @Test
-    void olderFileIsReplayedAsItWasRecorded() {
-        Scenario scenario = ScenarioYaml.read(
-                "rolling-crashes", BundledScenarios.find("rolling-crashes").orElseThrow());
-        Conditions.Network far = new Conditions.Network(Latency.fixed(120_000_000), 0, 0, 0, 1, false);
-        Scenario old = scenario.with(far.withCloseOvertaking(true), scenario.clocks(), scenario.storage())
-                .with(scenario.cluster()
-                        .withStagger(false)
-                        .withFixedResend(true)
-                        .withSetting(LibrarySettings.LEGACY_CHECKS, "true")
-                        .withSetting(LibrarySettings.LEGACY_0_8, "true"));
-        RunFile recorded = RunFile.of(new ScenarioRun(old).run());
-        assertThat(recorded.toText()).startsWith("regente-run 1\n").doesNotContain("close-overtakes");
-        assertThat(Replay.replayAndCompare(RunFile.parse(recorded.toText()), line -> {})
-                        .differences())
-                .isEmpty();
-        Scenario now = scenario.with(far, scenario.clocks(), scenario.storage());
-        assertThat(new ScenarioRun(now).run().fingerprint()).isNotEqualTo(recorded.fingerprint());
-    }
-
-    @Test
     void replayWithAnotherNetworkReportsDifferences() {
         ScenarioRun.Outcome outcome = failing();
         RunFile file = RunFile.of(outcome);
@@ -140,7 +96,7 @@ class RunFileTest {
     @Test
     void versionOfTheProgramIsRecorded() {
         String unknown = RunFile.of(failing()).toText();
-        String text = unknown.replaceFirst("regente-run 11\n", "regente-run 11\nregente 0.3.0+abc-dirty\n");
+        String text = unknown.replaceFirst("regente-run 12\n", "regente-run 12\nregente 0.3.0+abc-dirty\n");
         String body = text.substring(0, text.lastIndexOf("end "));
         CRC32 sum = new CRC32();
         sum.update(body.getBytes(StandardCharsets.UTF_8));
@@ -161,7 +117,7 @@ class RunFileTest {
         String text = RunFile.of(failing()).toText();
         assertRejected("hello\n", "this is not a recorded run");
         assertRejected("", "this is not a recorded run");
-        assertRejected(text.replace("regente-run 11", "regente-run 12"), "recorded by another version");
+        assertRejected(text.replace("regente-run 12", "regente-run 13"), "recorded by another version");
         assertRejected(text.substring(0, text.length() / 2), "cut off");
         assertRejected(text.replace("seed: ", "seed: 1"), "checksum does not match");
         for (int at = 20; at < text.length(); at += 97) {

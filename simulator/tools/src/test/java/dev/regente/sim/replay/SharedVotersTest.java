@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import dev.regente.support.SourceDefect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -106,17 +106,21 @@ class SharedVotersTest {
 
     @ParameterizedTest
     @CsvSource({"bully", "ring"})
-    void bothGeneratorsFindEndlessChangesOfLeaderInRelease09(String algorithm) {
-        assertThat(findsEndlessChangesInRelease09(seed -> drawReturn(algorithm, "tokens", seed)))
+    @Tag("slow")
+    void bothGeneratorsFindLeadersThatRenewAgainstARival(String algorithm) {
+        SourceDefect defect = SourceDefect.of(
+                        "confirmation/RenewalCheck", "return !node.settings().isLeased();", "return false;")
+                .and("confirmation/RoleChanges", "hasCampaignedAbove = true;", "")
+                .and("confirmation/LeadershipTransfers", "return !node.settings().isLeased();", "return false;");
+        assertThat(defect.run(() -> findsEndlessChanges(seed -> drawReturn(algorithm, "tokens", seed))))
                 .isTrue();
-        assertThat(findsEndlessChangesInRelease09(seed -> drawTakeover(algorithm, "tokens", seed)))
+        assertThat(defect.run(() -> findsEndlessChanges(seed -> drawTakeover(algorithm, "tokens", seed))))
                 .isTrue();
     }
 
-    private static boolean findsEndlessChangesInRelease09(IntFunction<Scenario> generator) {
+    private static boolean findsEndlessChanges(IntFunction<Scenario> generator) {
         return IntStream.rangeClosed(1, 100)
                 .mapToObj(generator)
-                .map(each -> each.with(each.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true")))
                 .anyMatch(each -> new ScenarioRun(each).run().firstFailure().startsWith("leader-changes-bounded"));
     }
 }

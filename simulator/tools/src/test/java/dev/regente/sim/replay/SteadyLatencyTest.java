@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.election.NominationAlgorithm;
 import dev.regente.sim.property.Assumptions;
-import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Assumption;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
@@ -71,8 +69,6 @@ class SteadyLatencyTest {
         Scenario scenario = SteadyScenarios.draw(NominationAlgorithm.BULLY, "leased", 870201898);
 
         SteadyScenarios.check(scenario);
-        Scenario earlier = scenario.with(scenario.cluster().withSetting(LibrarySettings.LEGACY_0_9, "true"));
-        assertThat(new ScenarioRun(earlier).run().firstFailure()).startsWith("leader-within-bound");
     }
 
     private static Scenario rivals(String algorithm, String safety, int nodes, String latency, String sync) {

@@ -4,7 +4,6 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionSettings;
-import dev.regente.election.protocol.LegacyBehaviour;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.election.ElectionProgram;
@@ -90,7 +89,6 @@ record VariedElection(ToIntFunction<NodeId> priority, Predicate<NodeId> staggers
                 usual.preemption(),
                 usual.drains(),
                 usual.keepsNothing(),
-                usual.staggers() && waitsForTurn,
-                waitsForTurn ? usual.legacy() : LegacyBehaviour.NOMINATION_OF_0_5);
+                usual.staggers() && waitsForTurn);
     }
 }

@@ -529,13 +529,26 @@ class ViewerIT {
                 Path.of(getClass().getResource("/released/0.7/unchecked.run").toURI());
         Path html = folder.resolve("unchecked.html");
         assertThat(SimCommand.createCommandLine().execute("replay", recording.toString(), "--html=" + html))
-                .isZero();
+                .isOne();
         show(html.toUri().toString());
         assertThat(browser.readText("header"))
                 .contains("NOT CHECKED: always terms-bounded")
-                .doesNotContain("as expected");
+                .doesNotContain("✔");
         browser.saveScreenshot("unchecked");
         browser.click("#language");
         browser.awaitText("header", "NÃO VERIFICADO: always terms-bounded");
+    }
+
+    @Test
+    void replayThatIsAnotherRunSaysSo() {
+        String recording = "../core/src/test/resources/released/0.9/restore-after-growth.run";
+        Path html = folder.resolve("other-run.html");
+        assertThat(SimCommand.createCommandLine().execute("replay", recording, "--html=" + html))
+                .isZero();
+        show(html.toUri().toString());
+        assertThat(browser.readText("header"))
+                .contains("NOT THE RECORDED RUN", "Regente 0.9.0", "violation no longer occurs", "the new run held")
+                .doesNotContain("as expected");
+        browser.saveScreenshot("other-run");
     }
 }

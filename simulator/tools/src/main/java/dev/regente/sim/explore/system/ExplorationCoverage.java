@@ -31,8 +31,8 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
     /** The coverage of a system that has no scenario. */
     static final ExplorationCoverage NONE = new ExplorationCoverage(Expect.Goals.NONE, List.of(), List.of());
 
-    private static final List<String> UNUSED = List.of(
-            "cluster.fixed-resend", "until", "warm-up", "network", "clocks", "storage", "faults", "workload", "sweep");
+    private static final List<String> UNUSED =
+            List.of("until", "warm-up", "network", "clocks", "storage", "faults", "workload", "sweep");
 
     /**
      * Determines what an exploration within the given bounds covers. Only expectations that satisfy {@code wanted} are

@@ -18,8 +18,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /**
  * The system that the user has asked the model checker to explore, with its model and bounds. The user may name a
@@ -44,11 +44,11 @@ public record ExploreTarget(
      * file and as a bundled scenario, in this order.
      */
     public static ExploreTarget find(String name, Bounds bounds) throws IOException {
-        ExploreTarget target = find(name, bounds, what -> true, UnaryOperator.identity());
+        ExploreTarget target = find(name, bounds, what -> true);
         if (target.model instanceof KernelModel model && model.cluster() instanceof ScenarioCluster cluster) {
             // Only a new search gets these bounds. A counterexample is replayed within those in its file.
             Bounds wider = DetectorBounds.allowSuspicions(cluster, target.bounds);
-            return wider.equals(target.bounds) ? target : find(name, wider, what -> true, UnaryOperator.identity());
+            return wider.equals(target.bounds) ? target : find(name, wider, what -> true);
         }
         return target;
     }
@@ -60,19 +60,17 @@ public record ExploreTarget(
                 : coverage;
     }
 
-    private static ExploreTarget find(
-            String name, Bounds bounds, Predicate<Proposition> wanted, UnaryOperator<Scenario> asExplored)
-            throws IOException {
+    private static ExploreTarget find(String name, Bounds bounds, Predicate<Proposition> wanted) throws IOException {
         var system = Explorable.named(name);
         if (system.isPresent()) {
             Bounds all = bounds.or(system.get().standard());
             return new ExploreTarget(name, List.of(), false, all, system.get().open(all), ExplorationCoverage.NONE);
         }
-        int at = name.lastIndexOf('@');
-        if (at > 0 && Files.isRegularFile(Path.of(name.substring(0, at)))) {
-            RunFile file = RunFiles.load(Path.of(name.substring(0, at)));
+        Optional<Path> recording = findRecording(name);
+        if (recording.isPresent()) {
+            RunFile file = RunFiles.load(recording.get());
             Bounds all = bounds.or(ScenarioModelFactory.defaultBounds(file.scenario()));
-            long nanos = Units.parseNanos(name.substring(at + 1));
+            long nanos = Units.parseNanos(name.substring(name.lastIndexOf('@') + 1));
             ExplorationCoverage coverage = ExplorationCoverage.of(file.scenario(), all, wanted);
             KernelModel model = ScenarioModelFactory.createModelFromRun(file, nanos, all, coverage.checked());
             return new ExploreTarget(
@@ -91,7 +89,14 @@ public record ExploreTarget(
             throw new ScenarioException(e.getMessage() + "; explore also accepts these systems: " + names);
         }
         boolean file = Files.isRegularFile(Path.of(name));
-        return createForScenario(source, file ? source.text().lines().toList() : List.of(), bounds, wanted, asExplored);
+        return createForScenario(
+                source, source.scenario(), file ? source.text().lines().toList() : List.of(), bounds, wanted);
+    }
+
+    /** Returns the file that a name of the form {@code RUN-FILE@TIME} refers to; empty for any other name. */
+    public static Optional<Path> findRecording(String name) {
+        int at = name.lastIndexOf('@');
+        return at > 0 ? Optional.of(Path.of(name.substring(0, at))).filter(Files::isRegularFile) : Optional.empty();
     }
 
     /** Returns the target on which a saved counterexample was found. */
@@ -100,24 +105,23 @@ public record ExploreTarget(
         // its last step.
         Predicate<Proposition> wanted = what -> what.toString().equals(file.property());
         if (file.scenario().isEmpty()) {
-            return find(file.system(), file.bounds(), wanted, file::applyFormatDefaults);
+            return find(file.system(), file.bounds(), wanted);
         }
-        String text = String.join("\n", file.scenario()) + "\n";
+        ScenarioSource source = new ScenarioSource("the scenario in the file", String.join("\n", file.scenario()));
         return createForScenario(
-                new ScenarioSource("the scenario in the file", text),
+                source,
+                ScenarioYaml.readRecorded(source.name(), file.scenario()),
                 file.scenario(),
                 file.bounds(),
-                wanted,
-                file::applyFormatDefaults);
+                wanted);
     }
 
     private static ExploreTarget createForScenario(
             ScenarioSource source,
+            Scenario scenario,
             List<String> lines,
             Bounds bounds,
-            Predicate<Proposition> wanted,
-            UnaryOperator<Scenario> asExplored) {
-        Scenario scenario = asExplored.apply(source.scenario());
+            Predicate<Proposition> wanted) {
         Bounds all = bounds.or(ScenarioModelFactory.defaultBounds(scenario));
         ExplorationCoverage coverage = ExplorationCoverage.of(scenario, all, wanted);
         boolean hasFiles = source.files() != null && !source.files().texts().isEmpty();
