@@ -1,9 +1,7 @@
 package dev.regente.election.confirmation;
 
-import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.LocalNode;
-import java.util.TreeSet;
 
 /**
  * Lets the other candidates go first after this node has lost a lease that is shorter than the timeout (rule R11), because
@@ -46,8 +44,5 @@ final class CandidacyPause {
     /** Saves or restores the state of this object; see {@link StateFields}. */
     void saveOrRestoreFields(StateFields state) {
         isActive = state.optional(FIELD, isActive);
-        if (isActive) {
-            state.nodes(FIELD, new TreeSet<NodeId>());
-        }
     }
 }

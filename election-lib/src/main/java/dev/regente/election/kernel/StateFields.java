@@ -62,8 +62,7 @@ public final class StateFields {
      * Returns whether to save or restore an optional field, which a saved state may lack. When saving, returns {@code
      * isSet}; when restoring, returns whether the saved state has the field.
      *
-     * <p>A recorded simulation contains hashes of saved states. Save a field that was added later only while it is set,
-     * so that the recordings of runs that never set it still replay.
+     * <p>A field that is rarely set can be optional, which keeps the usual state small.
      */
     public boolean optional(String name, boolean isSet) {
         return saving() ? isSet : state.has(name);

@@ -49,17 +49,8 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     /** The id under which a server's kernels send messages to the lease store. No candidate has it. */
     public static final NodeId STORE = NodeId.of(Integer.MAX_VALUE);
 
-    /**
-     * The name of the saved-state field that tracks late answers of the store. Releases before 0.5 lack it, so it is
-     * left out of the hash of a recorded run.
-     */
+    /** The field of the saved state that says which answers of the lease store are late. */
     public static final String LATE_ANSWERS = "lateAnswers";
-
-    /**
-     * The name of the saved-state field that says whether a leadership transfer is pending. Releases before 0.6 lack
-     * this field, so it is left out of the hash of a recorded run.
-     */
-    public static final String AWAITS_SUCCESSOR = "awaitsSuccessor";
 
     private static final String STEP_DOWN_END = "STAND-AGAIN";
 
@@ -367,9 +358,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         state.nodes("ineligible", ineligible);
         closed = state.flag("closed", closed);
         state.part("roles", roles::saveOrRestoreFields);
-        if (state.optional(LATE_ANSWERS, true)) {
-            state.part(LATE_ANSWERS, access::saveOrRestoreLateAnswers);
-        }
-        roles.awaitsSuccessor = optionalFlag(state, AWAITS_SUCCESSOR, roles.awaitsSuccessor);
+        state.part(LATE_ANSWERS, access::saveOrRestoreLateAnswers);
+        roles.awaitsSuccessor = optionalFlag(state, "awaitsSuccessor", roles.awaitsSuccessor);
     }
 }

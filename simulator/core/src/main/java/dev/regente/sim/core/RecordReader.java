@@ -17,15 +17,6 @@ public interface RecordReader {
     Function<Object, Object[]> findComponentReader(Class<?> type);
 
     /**
-     * Returns the name that the given record class had before it was renamed, or null if it was never renamed. A
-     * record's hash includes its class name, so the former name is hashed instead, and runs recorded before the
-     * renaming can still be replayed.
-     */
-    default String formerName(Class<?> type) {
-        return null;
-    }
-
-    /**
      * Returns whether this reader supports every record class. Such a reader uses reflection and is slow, so it is used
      * only as a fallback.
      */

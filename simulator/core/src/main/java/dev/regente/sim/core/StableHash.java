@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
@@ -129,17 +128,15 @@ public final class StableHash {
 
     private static RecordHasher createAndCacheRecordHasher(Class<?> type) {
         Function<Object, Object[]> reader = null;
-        String name = type.getSimpleName();
         for (RecordReader each : getOrLoadReaders()) {
             Function<Object, Object[]> found = each.findComponentReader(type);
             reader = found != null && (reader == null || !each.supportsAllRecords()) ? found : reader;
-            name = Objects.requireNonNullElse(each.formerName(type), name);
         }
         if (reader == null) {
             throw new IllegalStateException("cannot hash the record " + type.getName()
                     + ", because no RecordReader supports it; add the Maven artifact \"simulator\" to the class path");
         }
-        RecordHasher shape = new RecordHasher(ofText(name), reader);
+        RecordHasher shape = new RecordHasher(ofText(type.getSimpleName()), reader);
         Map<Class<?>, RecordHasher> more = new HashMap<>(shapes);
         more.put(type, shape);
         shapes = more;

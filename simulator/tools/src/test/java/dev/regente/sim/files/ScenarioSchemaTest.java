@@ -83,8 +83,7 @@ class ScenarioSchemaTest {
     /** Adds the meaning of each key, which the page on the format has. */
     private static void describeKeys(JsonNode declared) throws IOException {
         String page = document("simulator/scenario-format.md");
-        String keys = page.substring(0, page.indexOf("\n## Latencies"))
-                + page.substring(page.indexOf("\n## Behaviour of earlier releases"));
+        String keys = page.substring(0, page.indexOf("\n## Latencies"));
         for (String line : keys.lines().toList()) {
             String[] cells = line.split(" \\| ");
             Matcher names = Pattern.compile("`([a-z.-]+)").matcher(cells[0]);

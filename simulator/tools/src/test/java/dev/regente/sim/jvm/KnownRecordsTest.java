@@ -42,8 +42,6 @@ class KnownRecordsTest {
             records.addAll(List.of(outer.getDeclaredClasses()));
         }
         records.removeIf(type -> !type.isRecord());
-        // left out of the hash on purpose: see RecordedMembersTest
-        records.remove(ElectionMessage.NewMembers.class);
         assertThat(records).hasSizeGreaterThan(55);
         for (Class<?> type : records) {
             Object record = create(type);
