@@ -2,6 +2,7 @@ package dev.regente.applications;
 
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.LeaderElection;
 import dev.regente.election.spring.CurrentSlot;
@@ -197,11 +198,12 @@ class WholeApplicationIT {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void mistakesThatLoseWorkAreWarnedOf(CapturedOutput output) throws Exception {
+    void mistakesThatLoseWorkAreReported(CapturedOutput output) throws Exception {
         try (Instances instances = new Instances(Kafka.shared())) {
-            var a = instances.start("a", List.of(DroppingListener.class, HiddenComponent.class), "regente.listeners=");
-            await("the warning", () -> output.toString().contains("DroppingListener.on is a message listener"));
-            assertThat(output).contains("followers receive its messages and drop them", "regente.listeners");
+            assertThatThrownBy(() -> instances.start("a", List.of(DroppingListener.class), "regente.listeners="))
+                    .rootCause()
+                    .hasMessageContainingAll("DroppingListener.on is a message listener", "regente.listeners");
+            var a = instances.start("a", List.of(HiddenComponent.class), "regente.listeners=");
             a.getBean("prices");
             await("the warning", () -> output.toString().contains("the @LeaderOnly bean 'prices' is created after"));
         }

@@ -7,6 +7,8 @@ import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.other.Report;
 import dev.regente.election.testing.FakeElection;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -16,9 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.jms.annotation.JmsListener;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Tests methods that only the leader runs. There is no scheduler: the test calls them itself. */
@@ -202,6 +207,34 @@ class LeaderOnlyTest {
             assertThat(ran).isOne();
             assertThat(context.getBean(Office.class).done).containsExactly("printed for true");
         }
+    }
+
+    static class AnnotatedListener {
+        @JmsListener(destination = "orders")
+        @LeaderOnly
+        public void on(String message) {}
+    }
+
+    static class RepeatedListener {
+        @JmsListener(destination = "orders")
+        @JmsListener(destination = "returns")
+        @OnLeader
+        public void on(String message) {}
+    }
+
+    static class PlainListener implements MessageListener {
+        @LeaderOnly
+        @Override
+        public void onMessage(Message message) {}
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {AnnotatedListener.class, RepeatedListener.class, PlainListener.class})
+    void messageListenerIsRejected(Class<?> listener) {
+        assertThatThrownBy(() -> start(listener))
+                .rootCause()
+                .hasMessageStartingWith(listener.getSimpleName() + ".on")
+                .hasMessageContainingAll("would drop its messages", "regente.listeners", "tryAsLeader");
     }
 
     @Test
