@@ -85,10 +85,9 @@ class InvoicesApplicationTest {
                 .POST(HttpRequest.BodyPublishers.ofString("{}"))
                 .build();
         assertThat(HttpClient.newHttpClient()
-                        .send(transfer, HttpResponse.BodyHandlers.discarding())
-                        .statusCode())
-                .as("the endpoint is read-only")
-                .isEqualTo(405);
+                        .send(transfer, HttpResponse.BodyHandlers.ofString())
+                        .body())
+                .contains("the endpoint is read-only");
 
         // of two voters, none can lead alone: the lead is handed off while both run, once the other application is
         // ready

@@ -14,6 +14,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Value;
@@ -30,6 +31,7 @@ import org.springframework.transaction.annotation.Transactional;
 /** Two instances of a web application that uses all parts of the starter, as the manual describes them. */
 class WholeApplicationIT {
     private static final List<Class<?>> BEANS = List.of(Jobs.class, Billing.class, PriceFeed.class, KafkaListenerIT.Orders.class);
+    private static final String COMMANDS = "management.endpoint.election.access=unrestricted";
     static final String[] PROPERTIES = {
         "spring.main.web-application-type=servlet",
         "server.address=127.0.0.1",
@@ -111,8 +113,9 @@ class WholeApplicationIT {
     @Test
     void allWorkMovesWithTheLeadership() throws Exception {
         try (Instances instances = new Instances(Kafka.shared())) {
-            var a = instances.startLeader("a", BEANS, PROPERTIES);
-            var b = instances.start("b", BEANS, PROPERTIES);
+            String[] properties = Stream.concat(Stream.of(PROPERTIES), Stream.of(COMMANDS)).toArray(String[]::new);
+            var a = instances.startLeader("a", BEANS, properties);
+            var b = instances.start("b", BEANS, properties);
             checkLeader(instances, "a", a, b);
             awaitRun(a, "mail", "%");
             assertThat(get(a, "metrics/regente.job.run")).contains("\"report\"");
@@ -129,6 +132,19 @@ class WholeApplicationIT {
                     .isNotEmpty()
                     .doesNotHaveDuplicates();
             assertThat(instances.journal.handled).containsExactly("a: for a", "b: for b");
+        }
+    }
+
+    @Test
+    void endpointRefusesCommandsByDefault() throws Exception {
+        try (Instances instances = new Instances(Kafka.shared())) {
+            var a = instances.startLeader("a", BEANS, PROPERTIES);
+            for (String command : List.of("", "/rare", "/Billing.bill/skip?slot=2026-03-01T10:00:00Z")) {
+                assertThat(post(a, "election" + command)).contains("\"done\":false", COMMANDS);
+            }
+            awaitRun(a, "report", "a");
+            assertThat(a.getBean(JdbcTemplate.class).queryForList("SELECT job FROM runs", String.class)).doesNotContain("rare");
+            assertThat(get(a, "election")).contains("\"isLeader\":true");
         }
     }
 

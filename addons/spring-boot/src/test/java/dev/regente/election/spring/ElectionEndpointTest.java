@@ -15,6 +15,9 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.scheduling.annotation.Scheduled;
 
 @Tag("slow")
@@ -62,7 +65,7 @@ class ElectionEndpointTest {
     void jobThatRunsIsNotRunAgain() throws Exception {
         try (var context = TestContext.start(election, Again.class, "regente.slots", directory.toString())) {
             LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
-            ElectionEndpoint endpoint = new ElectionEndpoint(context.getBeanProvider(LeaderElection.class), jobs);
+            ElectionEndpoint endpoint = new ElectionEndpoint(context.getBeanProvider(LeaderElection.class), jobs, true);
             Again again = context.getBean(Again.class);
             again.setEndpoint(endpoint);
             assertThat(endpoint.run("Again.run")).isEqualTo(Map.of("done", true));
@@ -74,6 +77,33 @@ class ElectionEndpointTest {
             assertThat(again.answers())
                     .hasSize(4)
                     .containsOnly("Again.run is already running on this node: wait until it has ended");
+        }
+    }
+
+    @ImportAutoConfiguration(ElectionEndpointAutoConfiguration.class)
+    static class Exposed {}
+
+    @ParameterizedTest
+    @CsvSource({
+        "management.endpoint.election.access, unrestricted, true",
+        "management.endpoint.election.access, UNRESTRICTED, true",
+        "management.endpoint.election.access, read-only, false",
+        "management.endpoint.election.enabled, true, false",
+        "management.endpoints.access.default, unrestricted, false"
+    })
+    void commandsNeedTheEndpointsOwnProperty(String property, String value, boolean isAllowed) throws Exception {
+        try (Instances instances = new Instances()) {
+            ElectionEndpoint endpoint = instances
+                    .start(
+                            "a",
+                            List.of(Instances.Database.class, Exposed.class),
+                            "management.endpoints.web.exposure.include=*",
+                            property + "=" + value)
+                    .getBean(ElectionEndpoint.class);
+            assertThat(List.of(endpoint.handOff(null), endpoint.run("a"), endpoint.skip("a", "skip", "")))
+                    .map(answer -> answer.toString().contains("management.endpoint.election.access=unrestricted"))
+                    .containsOnly(!isAllowed);
+            assertThat(endpoint.state()).containsKey("isLeader");
         }
     }
 
@@ -98,7 +128,7 @@ class ElectionEndpointTest {
     void endpointShowsAndRunsJobs() throws Exception {
         try (var context = TestContext.start(election, Report.class, "regente.slots", directory.toString())) {
             ElectionEndpoint endpoint = new ElectionEndpoint(
-                    context.getBeanProvider(LeaderElection.class), context.getBean(LeaderOnlyJobs.class));
+                    context.getBeanProvider(LeaderElection.class), context.getBean(LeaderOnlyJobs.class), true);
             assertThat(endpoint.state()).containsEntry("isLeader", true).containsEntry("leader", 1);
             assertThat(endpoint.state().get("jobs").toString()).matches("\\{Report.run=\\{nextSlot=.*T02:00:00Z}}");
             assertThat(endpoint.run("Report.run")).isEqualTo(Map.of("done", true));

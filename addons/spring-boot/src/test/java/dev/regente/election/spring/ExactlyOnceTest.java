@@ -133,7 +133,7 @@ class ExactlyOnceTest {
             assertThat(invoices()).containsExactly(yearsAgo(3), yearsAgo(2), yearsAgo(1), newest);
             assertThat(jobs.jobs().get(0).job().whyNotRunning()).isEmpty();
 
-            ElectionEndpoint endpoint = new ElectionEndpoint(context.getBeanProvider(LeaderElection.class), jobs);
+            ElectionEndpoint endpoint = new ElectionEndpoint(context.getBeanProvider(LeaderElection.class), jobs, true);
             assertThat(endpoint.run("billing").get("reason")).asString().contains("cannot be run outside its schedule");
         }
     }
@@ -159,7 +159,7 @@ class ExactlyOnceTest {
             LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
             var job = jobs.jobs().get(0).job();
             job.runDue(election);
-            ElectionEndpoint endpoint = new ElectionEndpoint(context.getBeanProvider(LeaderElection.class), jobs);
+            ElectionEndpoint endpoint = new ElectionEndpoint(context.getBeanProvider(LeaderElection.class), jobs, true);
             String slot = failingSlot.toString();
             assertThat(endpoint.skip("other", "skip", slot).toString()).contains("no job 'other'");
             assertThat(endpoint.skip("billing", "run", slot).toString()).contains("no action 'run'");

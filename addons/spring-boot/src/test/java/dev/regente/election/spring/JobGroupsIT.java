@@ -136,7 +136,7 @@ class JobGroupsIT {
         assertThat(web.getBean(Election.class).isLeader()).isTrue();
         assertThat(groups(web)).isEmpty();
         LeaderOnlyJobs jobs = worker.getBean(LeaderOnlyJobs.class);
-        ElectionEndpoint endpoint = new ElectionEndpoint(worker.getBeanProvider(LeaderElection.class), jobs);
+        ElectionEndpoint endpoint = new ElectionEndpoint(worker.getBeanProvider(LeaderElection.class), jobs, true);
         await(() -> Map.of("mail", "leads")
                 .equals(ElectionHealth.checkJobs(jobs).details().get("groups")));
         await(() -> endpoint.run("mail").equals(Map.of("done", true)));
