@@ -17,7 +17,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param peers List of all nodes, which must be identical on every node, such as 1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101. Not needed with a database or Kubernetes.
  * @param bind Address to listen on, if it is not this node's address in the list of peers. With a database, the default is any free port.
  * @param advertise Address of this application, which the other nodes can pass on to their clients while this node leads, such as https://orders-2.example.org:8443. On Kubernetes this needs regente.key.
- * @param data Directory for the durable records of this node, such as its votes. Without it the node stores nothing, and tokens can repeat after restarts.
+ * @param data Directory for the durable records of this node, such as its votes. Required with more than one peer.
  * @param database Whether the leader is elected through a lease in the application's database. Up to 64 instances can then take part, and they need no node numbers, list of peers or data directories.
  * @param safety Guarantee against two simultaneous leaders: classic, tokens or leased.
  * @param algorithm Algorithm that chooses the candidate: bully or ring.

@@ -236,12 +236,13 @@ class JobGroupsIT {
     }
 
     @Test
-    void witnessRunsAGroupOnlyUntilAnotherInstanceHasIt() throws Exception {
+    void witnessRunsAGroupOnlyUntilAnotherInstanceHasIt(@TempDir Path data) throws Exception {
         String peers = "regente.peers=" + LoopbackPorts.peers(2) + "/witness";
         ConfigurableApplicationContext witness;
         long began = System.nanoTime();
         try (CapturedLog log = new CapturedLog()) {
-            witness = startMail("witness", "regente.database=false", peers, "regente.node=2");
+            witness = startMail(
+                    "witness", "regente.database=false", peers, "regente.node=2", "regente.data=" + data.resolve("2"));
             await(() -> log.text().contains("is a witness, but runs the job group mail"));
             assertThat(log.text()).contains("If the group still stays here, restart this instance");
         }
@@ -251,7 +252,7 @@ class JobGroupsIT {
                         groups(witness).get("mail").config().lease().multipliedBy(3));
         awaitRunOn("witness");
         // Between voters, a single group never moves.
-        startMail("voter", "regente.database=false", peers, "regente.node=1");
+        startMail("voter", "regente.database=false", peers, "regente.node=1", "regente.data=" + data.resolve("1"));
         awaitRunOn("voter");
         await(() -> groups(witness).get("mail").explain().toString().startsWith("follows"));
         assertNoSlotRanTwice();

@@ -1,36 +1,75 @@
 package dev.regente.election.spring;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.Election;
+import dev.regente.election.tcp.LoopbackPorts;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
 
+/** The library's {@code AddedDataIT} follows the advice of the refusal. */
 class PeersWithoutDataIT {
-    private static final String WARNING = "regente.peers is set without regente.data";
+    private final Instances instances = new Instances();
 
-    @ImportAutoConfiguration({ApplicationAvailabilityAutoConfiguration.class, ElectionAutoConfiguration.class})
-    static class Application {}
+    @AfterEach
+    void close() {
+        instances.close();
+    }
 
-    private static String logOfStart(String... arguments) {
-        try (CapturedLog log = new CapturedLog()) {
-            new SpringApplicationBuilder(Application.class)
-                    .web(WebApplicationType.NONE)
-                    .registerShutdownHook(false)
-                    .properties("regente.peers=1=127.0.0.1:0", "spring.main.banner-mode=off")
-                    .run(arguments)
-                    .close();
-            return log.text();
+    private Election start(Class<?> beans, int peers, String... more) throws Exception {
+        Stream<String> majority = Stream.of("regente.database=false", "regente.peers=" + LoopbackPorts.peers(peers));
+        String[] properties = Stream.concat(majority, Stream.of(more)).toArray(String[]::new);
+        return instances.start("a", List.of(beans), properties).getBean(Election.class);
+    }
+
+    static class Plain {}
+
+    static class Volatile {
+        @Bean
+        ElectionCustomizer storeNothing() {
+            return election -> election.volatileData();
+        }
+    }
+
+    static class OwnDirectory {
+        @Bean
+        ElectionCustomizer directory(@Value("${directory}") String directory) {
+            return election -> election.data(Path.of(directory));
         }
     }
 
     @Test
-    void startWarnsUnlessThereIsDataDirectory(@TempDir Path data) {
-        assertThat(logOfStart()).containsOnlyOnce(WARNING);
-        assertThat(logOfStart("--regente.data=" + data)).doesNotContain(WARNING);
+    void severalPeersAreRefused() {
+        assertThatThrownBy(() -> start(Plain.class, 2))
+                .rootCause()
+                .hasMessageContainingAll(
+                        "need regente.data", "stop all instances", "new, empty directories", "raise the term");
+    }
+
+    @Test
+    void anotherMistakeKeepsItsMessage(@TempDir Path data) {
+        assertThatThrownBy(() -> start(Plain.class, 2, "regente.node=0", "regente.data=" + data))
+                .rootCause()
+                .hasMessageContaining("must be 1 or more");
+    }
+
+    @Test
+    void singlePeerLeads() throws Exception {
+        await(start(Plain.class, 1)::isLeader);
+    }
+
+    @Test
+    void customizerMayChoose(@TempDir Path data) throws Exception {
+        assertThat(start(Volatile.class, 3).config().data()).isEmpty();
+        assertThat(start(OwnDirectory.class, 3, "directory=" + data).config().data())
+                .contains(data);
     }
 }
