@@ -7,8 +7,8 @@ public enum RevokeReason {
     /** The leadership was handed to another node. */
     HANDED_OFF,
     /**
-     * The application called {@link Election#stepDown}, an eligibility check refused, the leader's task threw, or
-     * {@code onElected} failed with {@link ElectionBuilder#stepDownWhenOnElectedFails()}.
+     * The application called {@link Election#stepDown}, an eligibility check refused, or the leader's task or
+     * {@code onElected} threw.
      */
     STEPPED_DOWN,
     /**

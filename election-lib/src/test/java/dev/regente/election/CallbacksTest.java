@@ -16,9 +16,8 @@ class CallbacksTest {
     private final List<Duration> pauses = new ArrayList<>();
     private RuntimeException failure = new IllegalStateException("cannot open the queue\nsecond line");
 
-    private Callbacks callbacksWith(Callbacks.BackOff backOff) {
+    private Callbacks createCallbacks() {
         Callbacks callbacks = new Callbacks();
-        callbacks.backOff = backOff;
         callbacks.elected = elected -> {
             if (failure != null) {
                 throw failure;
@@ -40,11 +39,11 @@ class CallbacksTest {
 
     @Test
     void backOffDoublesWithEachFailureInARow() {
-        Callbacks callbacks = callbacksWith(new Callbacks.BackOff(S, S.multipliedBy(5)));
-        for (int i = 0; i < 4; i++) {
+        Callbacks callbacks = createCallbacks();
+        for (int i = 0; i < 8; i++) {
             fail(callbacks);
         }
-        assertThat(pauses).containsExactly(S, S.multipliedBy(2), S.multipliedBy(4), S.multipliedBy(5));
+        assertThat(pauses).map(Duration::toSeconds).containsExactly(1L, 2L, 4L, 8L, 16L, 32L, 60L, 60L);
         assertThat(callbacks.electedFailure()).isEqualTo("java.lang.IllegalStateException: cannot open the queue");
 
         RuntimeException again = failure;
@@ -53,32 +52,7 @@ class CallbacksTest {
         assertThat(callbacks.electedFailure()).isNull();
         failure = again;
         fail(callbacks);
-        assertThat(pauses).hasSize(5).last().isEqualTo(S);
-    }
-
-    @Test
-    void nodeKeepsLeadAfterFailureByDefault() {
-        Callbacks callbacks = callbacksWith(null);
-        fail(callbacks);
-        assertThat(pauses).isEmpty();
-        assertThat(callbacks.electedFailure()).isNotNull();
-    }
-
-    @Test
-    void invalidBackOffIsRejected() {
-        assertThatThrownBy(() -> new Callbacks.BackOff(S.multipliedBy(2), S))
-                .hasMessage(
-                        "the time to wait after a failed onElected (2000 ms) must not be longer than the longest one"
-                                + " (1000 ms)");
-        assertThatThrownBy(() -> new Callbacks.BackOff(Duration.ZERO, S)).hasMessageContaining("0 ms");
-        assertThatThrownBy(() -> Election.builder("orders")
-                        .node(1)
-                        .peers("1=127.0.0.1:0")
-                        .volatileData()
-                        .safety(Safety.CLASSIC)
-                        .stepDownWhenOnElectedFails()
-                        .build())
-                .hasMessageContaining("level classic");
+        assertThat(pauses).hasSize(9).last().isEqualTo(S);
     }
 
     @Test

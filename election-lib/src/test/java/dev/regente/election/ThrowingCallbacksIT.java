@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each callback of the builder throws. The node still leads, and all other callbacks still hear of it. */
@@ -32,9 +33,9 @@ class ThrowingCallbacksIT {
     @MethodSource("failures")
     void othersAreStillCalled(String throwing, Failures failure, @TempDir Path data) throws Exception {
         Set<String> called = ConcurrentHashMap.newKeySet();
-        // A node whose eligibility check always fails is not meant to lead.
+        // A node whose eligibility check or onElected always fails is not meant to lead.
         Consumer<String> call = name -> {
-            if ((called.add(name) || !name.equals("eligibleWhen")) && name.equals(throwing)) {
+            if ((called.add(name) || !Set.of("eligibleWhen", "onElected").contains(name)) && name.equals(throwing)) {
                 failure.now();
             }
         };
@@ -70,6 +71,34 @@ class ThrowingCallbacksIT {
         assertThat(called).contains("later metrics");
         assertThat(after).isNotEmpty();
         await(() -> after.equals(before), () -> after);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Safety.class)
+    void failedOnElectedEndsTheLeadershipExceptAtClassic(Safety safety, @TempDir Path data) throws Exception {
+        List<String> calls = new CopyOnWriteArrayList<>();
+        try (Election election = SingleNode.builder("orders")
+                .data(data)
+                .safety(safety)
+                // At classic the first election begins at a random time within the timeout.
+                .timeout(safety == Safety.CLASSIC ? Duration.ofSeconds(1) : SingleNode.LEASE)
+                .onElected(lead -> {
+                    calls.add("elected");
+                    if (calls.size() == 1) {
+                        throw new IllegalStateException("cannot open the queue");
+                    }
+                })
+                .onRevoked((lead, reason) -> calls.add(reason.name()))
+                .build()) {
+            election.start();
+            if (safety == Safety.CLASSIC) {
+                await(() -> election.explain().toString().contains("onElectedFailed"), election::explain);
+                assertThat(election.isLeader()).isTrue();
+            } else {
+                await(() -> calls.size() >= 3, () -> calls);
+                assertThat(calls).startsWith("elected", "STEPPED_DOWN", "elected");
+            }
+        }
     }
 
     private static ElectionMetrics reportElections(Runnable report) {

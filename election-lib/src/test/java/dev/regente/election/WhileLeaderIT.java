@@ -509,16 +509,15 @@ class WhileLeaderIT {
     void failingTaskStepsDownWithAGrowingBackOffAndOneThatReturnsDoesNot() throws Exception {
         List<Long> began = new CopyOnWriteArrayList<>();
         List<RevokeReason> reasons = new CopyOnWriteArrayList<>();
-        Election node = startAlone(it -> it.stepDownWhenOnElectedFails(Duration.ofMillis(300), NO_LIMIT)
-                .onRevoked((lead, reason) -> reasons.add(reason))
-                .whileLeader(lead -> {
+        Election node = startAlone(
+                it -> it.onRevoked((lead, reason) -> reasons.add(reason)).whileLeader(lead -> {
                     began.add(System.nanoTime());
                     if (began.size() < 3) {
                         throw new IOException("the work has failed");
                     }
                 }));
         await(() -> began.size() == 3);
-        assertThat(Duration.ofNanos(began.get(2) - began.get(1))).isGreaterThanOrEqualTo(Duration.ofMillis(600));
+        assertThat(Duration.ofNanos(began.get(2) - began.get(1))).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
         awaitRenewal(node);
         assertThat(node.handOff(0).join().reason()).isEqualTo("nobody-to-hand-over-to");
         awaitRenewal(node);

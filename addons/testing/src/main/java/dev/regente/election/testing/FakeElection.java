@@ -34,7 +34,8 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * <p>Thread-safe. The callbacks {@link #onElected} and {@link #onRevoked} run at once, on the thread that changes the
- * leader and with the lock of this object held. An exception from a callback propagates to that thread.
+ * leader and with the lock of this object held. An exception from a callback propagates to that thread. One from
+ * {@code onElected} first ends the leadership with {@link RevokeReason#STEPPED_DOWN}, as in a real election.
  *
  * <p>Unlike a mock, the fake keeps its answers consistent: a mock's {@code tryAsLeader} does nothing, even if its
  * {@code isLeader()} returns true.
@@ -84,9 +85,19 @@ public final class FakeElection implements LeaderElection {
     public synchronized FakeElection onElected(Consumer<Lead> callback) {
         elected = Objects.requireNonNull(callback, "onElected");
         if (lead != null) {
-            callback.accept(lead);
+            callOnElected();
         }
         return this;
+    }
+
+    private void callOnElected() {
+        Lead begun = lead;
+        try {
+            elected.accept(begun);
+        } catch (Throwable e) {
+            revoke(begun, RevokeReason.STEPPED_DOWN);
+            throw e;
+        }
     }
 
     /**
@@ -197,7 +208,7 @@ public final class FakeElection implements LeaderElection {
         granted.add(lead);
         leadership = new Leadership(Optional.of(SELF), token, true, false, Instant.now());
         checksLeft = NO_LIMIT;
-        elected.accept(lead);
+        callOnElected();
         startTask();
         return this;
     }

@@ -56,6 +56,19 @@ class FakeElectionTest {
     }
 
     @Test
+    void failingOnElectedEndsTheLeadership() {
+        List<RevokeReason> reasons = new ArrayList<>();
+        FakeElection election = FakeElection.leading().onRevoked((lead, reason) -> reasons.add(reason));
+        assertThatThrownBy(() -> election.onElected(lead -> {
+                    throw new IllegalStateException("cannot open the queue");
+                }))
+                .hasMessage("cannot open the queue");
+        assertThatThrownBy(() -> election.lead(8)).hasMessage("cannot open the queue");
+        assertThat(election.isLeader()).isFalse();
+        assertThat(reasons).containsExactly(RevokeReason.STEPPED_DOWN, RevokeReason.STEPPED_DOWN);
+    }
+
+    @Test
     void callbacksAlternateAndGetTheReason() {
         List<String> calls = new ArrayList<>();
         FakeElection election = FakeElection.leading()

@@ -63,7 +63,6 @@ public final class ClusterNode implements AutoCloseable {
                 .timeout(lease)
                 .lease(lease)
                 .whileLeader(this::coordinate)
-                .stepDownWhenOnElectedFails(Duration.ofMillis(200), Duration.ofSeconds(2))
                 .onRevoked((lead, reason) -> log.writeMessage("log.revoked", reason, lead.token()))
                 .build();
     }
