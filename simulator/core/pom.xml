@@ -36,7 +36,83 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <configuration>
-            <excludePackageNames>dev.regente.sim.internal</excludePackageNames>
+            <!-- The published types: those that the manual, the labs and the test kit need. The others are public only for Regente's own packages. -->
+            <sourceFileIncludes>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/AlgorithmKernel.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/AllToAll.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/CountedMessage.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/Measured.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/NfdS.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/PhiAccrual.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/RaftLike.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/Sale.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/Setting.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/SwimProbe.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/algorithm/paper/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Checker.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Choices.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Conditions.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/FailureDetector.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Fingerprint.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Graph.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/HandlerObserver.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Interceptor.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Judge.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Latency.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Occurrence.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Program.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Regions.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/SimDisk.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Simulation.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Topology.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Trace.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Traffic.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/TwinRun.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Violation.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/Waiting.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/World.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/core/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/property/Assumptions.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/property/Evidence.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/property/Expectations.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/property/LeaderView.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/property/PropositionEvaluator.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/property/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/run/LiveFaultInjector.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/run/MissedFault.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/run/Move.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/run/ScenarioRun.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/run/SystemRun.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/run/SystemUnderTest.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/run/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/Assumption.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/DataFiles.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/Detector.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/Expect.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/Fault.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/FaultSchedules.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/LinkPattern.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/MessagePattern.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/PropertyType.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/Proposition.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/Scenario.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/ScenarioException.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/ScenarioSetting.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/Subject.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/Sweep.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/Target.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/yaml/ScenarioYaml.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/yaml/package-info.java</sourceFileInclude>
+            </sourceFileIncludes>
+            <!-- From here javadoc takes the other types, which these use. -->
+            <additionalDependencies>
+              <additionalDependency>
+                <groupId>${project.groupId}</groupId>
+                <artifactId>${project.artifactId}</artifactId>
+                <version>${project.version}</version>
+              </additionalDependency>
+            </additionalDependencies>
           </configuration>
         </plugin>
       </plugins>

@@ -69,6 +69,40 @@
         <targetPath>dev/regente/sim/tla</targetPath>
       </resource>
     </resources>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <configuration>
+            <!-- The published types: those that the manual, the labs and the test kit need. The others are public only for Regente's own packages. -->
+            <sourceFileIncludes>
+              <sourceFileInclude>dev/regente/sim/experiment/Experiment.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/experiment/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/explore/Bound.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/explore/Bounds.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/explore/Explorable.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/explore/Network.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/explore/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/explore/search/Action.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/explore/search/BrokenProperty.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/explore/search/Model.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/explore/search/package-info.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/replay/GeneratedRun.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/replay/package-info.java</sourceFileInclude>
+            </sourceFileIncludes>
+            <!-- From here javadoc takes the other types, which these use. -->
+            <additionalDependencies>
+              <additionalDependency>
+                <groupId>${project.groupId}</groupId>
+                <artifactId>${project.artifactId}</artifactId>
+                <version>${project.version}</version>
+              </additionalDependency>
+            </additionalDependencies>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

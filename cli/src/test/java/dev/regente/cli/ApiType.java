@@ -167,6 +167,7 @@ final class ApiType {
                 .replaceAll("\\b(public|synchronized)\\b", "")
                 .replaceAll("\\s+", " ")
                 .replaceAll("(?<=[(<]) | (?=[)>])", "")
+                .replaceAll(" permits .*", "")
                 .replaceAll("\\) default.*", ") default") // strings are blanked
                 .strip();
     }

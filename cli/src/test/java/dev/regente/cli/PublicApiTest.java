@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -75,6 +76,37 @@ class PublicApiTest {
                         + " mvn -pl cli -am test -Dtest=PublicApiTest -Dregente.docs.rewrite=true")
                 .isEmpty();
         assertThat(LISTINGS.toFile().list()).containsExactlyInAnyOrderElementsOf(listings.keySet());
+    }
+
+    @Test
+    void publishedSignaturesMentionOnlyPublishedTypes() {
+        Set<String> published = publishedTypes().map(ApiType::name).collect(Collectors.toSet());
+        // ElectionNotice is listed for the labs, which use only some of its records; the Javadoc does not show it.
+        assertThat(publishedTypes()
+                        .filter(type -> !type.name().endsWith(".ElectionNotice"))
+                        .flatMap(type -> type.findMentionedTypes().stream()
+                                .filter(mentioned -> !published.contains(mentioned))
+                                .map(mentioned -> type.name() + " mentions " + mentioned)))
+                .as("change the signature, or publish the type: the simulator's POMs list theirs")
+                .isEmpty();
+    }
+
+    /** Users begin with the code of the manual, and students with the starters of the labs. */
+    @Test
+    void manualAndStartersNameOnlyPublishedTypes() throws IOException {
+        Pattern name = Pattern.compile("dev\\.regente\\.(election|kit|sim)\\.[a-z.]*[A-Z]\\w*");
+        Path docs = Checkout.ROOT.resolve("docs");
+        Set<String> named = new TreeSet<>();
+        for (String ending : List.of(".md", ".java")) {
+            for (Path file : Checkout.files(ending)) {
+                if (file.startsWith(docs) && !file.startsWith(docs.resolve("internals"))) {
+                    name.matcher(Files.readString(file)).results().forEach(found -> named.add(found.group()));
+                }
+            }
+        }
+        assertThat(named)
+                .contains("dev.regente.sim.algorithm.paper.AlgorithmKernel")
+                .isSubsetOf(publishedTypes().map(ApiType::name).toList());
     }
 
     private static List<String> listCommands() {

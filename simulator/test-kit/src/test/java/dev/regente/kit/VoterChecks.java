@@ -14,6 +14,7 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,7 +67,9 @@ final class VoterChecks implements Checker {
     private static long computeOwnLease(Scenario scenario, long lease) {
         Scenario.Cluster cluster = scenario.cluster();
         Scenario changed = scenario.with(cluster.withTimes(cluster.heartbeatNanos(), cluster.timeoutNanos(), lease));
-        return cluster.safety().equals("leased") ? changed.times().ownLeaseNanos() : 0;
+        return cluster.safety().equals("leased")
+                ? LibrarySettings.times(changed).ownLeaseNanos()
+                : 0;
     }
 
     /** Makes a failure a mere finding once the run has broken what the guarantees assume of the disks. */

@@ -23,8 +23,7 @@ import java.util.TreeSet;
  * distributed systems with crash failures", 1997): a candidate waits for each higher node until that node answers or is
  * known to be down.
  */
-@SuppressWarnings("deprecation") // implements its name of release 0.5
-public final class OracleDetectorKernel implements Kernel<ElectionMessage>, DetectorKernel {
+public final class OracleDetectorKernel implements Kernel<ElectionMessage> {
     /**
      * The time for which a ring node waits for its successor's acknowledgement. It is longer than any run, so that only
      * the oracle can make the node skip its successor.

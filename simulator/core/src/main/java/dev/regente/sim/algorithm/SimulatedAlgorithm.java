@@ -78,34 +78,4 @@ public interface SimulatedAlgorithm {
     default Map<String, Object> reportMetrics(World world) {
         return Map.of();
     }
-
-    /** @deprecated use {@link #createProgram} */
-    @Deprecated
-    default Program program(Scenario scenario) {
-        return createProgram(scenario);
-    }
-
-    /** @deprecated use {@link #classifyMessage} */
-    @Deprecated
-    default SystemRun.Purpose purpose(Object message) {
-        return classifyMessage(message);
-    }
-
-    /** @deprecated use {@link #countCarriedIds} */
-    @Deprecated
-    default int ids(Object message) {
-        return countCarriedIds(message);
-    }
-
-    /** @deprecated use {@link #supportsOracleDetector} */
-    @Deprecated
-    default boolean takesDetector() {
-        return supportsOracleDetector();
-    }
-
-    /** @deprecated use {@link #reportMetrics} */
-    @Deprecated
-    default Map<String, Object> report(World world) {
-        return reportMetrics(world);
-    }
 }

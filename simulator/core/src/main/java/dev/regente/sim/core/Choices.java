@@ -131,16 +131,6 @@ public final class Choices {
         return Optional.ofNullable(divergence);
     }
 
-    /**
-     * An older name of {@link #divergence}: returns where a replay first diverged from its recording.
-     *
-     * @deprecated use {@link #divergence}
-     */
-    @Deprecated
-    public Optional<String> leftTheRails() {
-        return divergence();
-    }
-
     /** Returns the label of the most recent choice, or "none" if no choice has been made. */
     public String lastAsked() {
         return lastAsked == null ? "none" : lastAsked.label;

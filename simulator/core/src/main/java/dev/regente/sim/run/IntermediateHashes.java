@@ -20,8 +20,7 @@ import java.util.Optional;
  * @param hashes the lowest 32 bits of the run's fingerprint after each interval; the last hash is taken after the last
  *     event
  */
-@SuppressWarnings("deprecation") // implements its name of release 0.5
-public record IntermediateHashes(List<Fingerprint> apart, int every, List<Integer> hashes) implements RunTrail {
+public record IntermediateHashes(List<Fingerprint> apart, int every, List<Integer> hashes) {
     /** The value for a run that was recorded without intermediate hashes. */
     public static final IntermediateHashes NONE = new IntermediateHashes(List.of(), 1, List.of());
 
@@ -105,12 +104,5 @@ public record IntermediateHashes(List<Fingerprint> apart, int every, List<Intege
 
     private static String joinNames(List<String> names) {
         return names.isEmpty() ? "nothing" : String.join(", ", names);
-    }
-
-    /** @deprecated use {@link #describeDifferingAspects} */
-    @Deprecated
-    @Override
-    public Optional<String> ingredients(RunTrail now) {
-        return describeDifferingAspects((IntermediateHashes) now);
     }
 }

@@ -1,5 +1,6 @@
 package dev.regente.sim.scenario;
 
+import dev.regente.election.protocol.ElectionSettings.Times;
 import java.util.List;
 import java.util.Set;
 
@@ -8,7 +9,7 @@ public final class LibrarySettings {
     /** With {@code true}, a node learns which process of a peer it talks to, as it does over TCP. */
     public static final String SESSIONS = "sessions";
 
-    /** With {@code true}, the nodes tolerate the drift of the scenario's clocks and no more; see {@link Scenario#times}. */
+    /** With {@code true}, the nodes tolerate the drift of the scenario's clocks and no more; see {@link #times}. */
     public static final String DRIFT_AT_LIMIT = "drift-at-limit";
 
     /** A list with {@code voter}, {@code witness} or {@code observer} for each node; see {@link Scenario.Cluster#member}. */
@@ -29,6 +30,23 @@ public final class LibrarySettings {
             throw new ScenarioException("cluster.settings." + name + " must be true or false, not " + value);
         }
         return value.equals("true");
+    }
+
+    /**
+     * Returns the timing settings for the election library. The library's drift bound is twice the drift of the
+     * simulated clocks, or equal to it with {@link #DRIFT_AT_LIMIT}, and at least 1%.
+     */
+    public static Times times(Scenario scenario) {
+        Scenario.Cluster cluster = scenario.cluster();
+        long driftPpb = scenario.clocks().driftPpb();
+        long wantedPpm = isOn(cluster, DRIFT_AT_LIMIT) ? (driftPpb + 999) / 1_000 : driftPpb / 500;
+        long driftPpm = Math.max(Times.USUAL.driftPpm(), wantedPpm);
+        return new Times(
+                cluster.heartbeatNanos(),
+                cluster.timeoutNanos(),
+                cluster.leaseNanos(),
+                driftPpm,
+                Times.USUAL.marginNanos());
     }
 
     /** Returns the time after the last fault within which the library's nodes must agree on a leader. */

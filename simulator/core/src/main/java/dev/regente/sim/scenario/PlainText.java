@@ -33,16 +33,4 @@ public final class PlainText {
                 .replaceAll("^-|-$", "");
         return plain.isEmpty() ? "run" : plain;
     }
-
-    /** @deprecated use {@link #sanitizeKeepingLines} */
-    @Deprecated
-    public static String lines(String text) {
-        return sanitizeKeepingLines(text);
-    }
-
-    /** @deprecated use {@link #toFileName} */
-    @Deprecated
-    public static String fileName(String text) {
-        return toFileName(text);
-    }
 }

@@ -86,28 +86,4 @@ public final class Units {
                     e);
         }
     }
-
-    /** @deprecated use {@link #parseNanos} */
-    @Deprecated
-    public static long nanos(String text) {
-        return parseNanos(text);
-    }
-
-    /** @deprecated use {@link #formatDuration} */
-    @Deprecated
-    public static String duration(long nanos) {
-        return formatDuration(nanos);
-    }
-
-    /** @deprecated use {@link #parsePpb} */
-    @Deprecated
-    public static long ppb(String text) {
-        return parsePpb(text);
-    }
-
-    /** @deprecated use {@link #formatProportion} */
-    @Deprecated
-    public static String share(long ppb) {
-        return formatProportion(ppb);
-    }
 }

@@ -23,12 +23,6 @@ public record ElectionRounds(
         ExerciseResult answer,
         List<Round> laps) {
 
-    /** Creates an election that is not divided into laps. */
-    public ElectionRounds(
-            String name, boolean isRing, Round start, List<Round> all, boolean cutShort, ExerciseResult answer) {
-        this(name, isRing, start, all, cutShort, answer, List.of());
-    }
-
     /**
      * Returns the rounds from {@code first} to {@code last}, inclusive, or fewer if the run ends earlier.
      *

@@ -4,7 +4,7 @@ package dev.regente.sim.textbook;
  * Why a node takes a {@link Round.Step}. Each reason has the words that follow "because", in the notation of {@link
  * RoundCaptions}, and the number of the algorithm's rule that it applies, as the playground's textbook mode lists them.
  */
-public enum Reason {
+enum Reason {
     NOTICES(1, "<it notices|they notice> that a leader is missing", "<percebe|percebem> que falta um líder"),
     HAS_RETURNED(1, "<it does|they do> not know who leads", "não <sabe|sabem> quem é o líder"),
 

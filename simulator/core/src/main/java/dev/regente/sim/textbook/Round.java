@@ -29,18 +29,6 @@ public record Round(
         List<Step> waits,
         Map<Integer, Integer> follows) {
 
-    /** Creates a round at whose end the nodes do not disagree. */
-    public Round(
-            int number,
-            long atNanos,
-            List<Step> steps,
-            List<Arrow> arrows,
-            Map<Integer, Status> nodes,
-            List<List<Integer>> sides,
-            List<Step> waits) {
-        this(number, atNanos, steps, arrows, nodes, sides, waits, Map.of());
-    }
-
     /** Creates a round at whose end nobody waits. */
     public Round(
             int number,
@@ -49,7 +37,7 @@ public record Round(
             List<Arrow> arrows,
             Map<Integer, Status> nodes,
             List<List<Integer>> sides) {
-        this(number, atNanos, steps, arrows, nodes, sides, List.of());
+        this(number, atNanos, steps, arrows, nodes, sides, List.of(), Map.of());
     }
 
     /** Returns a round without content, whose lists a recorder fills. */

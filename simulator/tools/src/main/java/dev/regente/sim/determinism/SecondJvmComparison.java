@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * @param javaHome the Java installation with which the second JVM is started
  */
-public record SecondJvmComparison(Path javaHome) {
+record SecondJvmComparison(Path javaHome) {
     private static final String ENDED = "(ended)";
 
     /**

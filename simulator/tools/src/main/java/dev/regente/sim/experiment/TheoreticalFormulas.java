@@ -11,7 +11,7 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
  * or are derived from the protocols. The parameter n is always the number of nodes. Message counts include messages to
  * crashed nodes, but not heartbeats.
  */
-public final class TheoreticalFormulas {
+final class TheoreticalFormulas {
     private TheoreticalFormulas() {}
 
     // ------------------------------------------------------------------ Bully

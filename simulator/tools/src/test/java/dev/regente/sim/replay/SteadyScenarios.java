@@ -12,6 +12,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.FaultSchedules;
+import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
 import java.util.ArrayList;
@@ -38,7 +39,9 @@ final class SteadyScenarios {
                         .withNodes(List.of(3, 3, 4, 5, 5, 7).get(draw.choose(6)))
                         .with(algorithm.scenarioName(), safety)
                         .withTimes(heartbeat, timeout, lease));
-        long limit = safety.equals("leased") ? Math.min(timeout, base.times().ownLeaseNanos()) : timeout;
+        long limit = safety.equals("leased")
+                ? Math.min(timeout, LibrarySettings.times(base).ownLeaseNanos())
+                : timeout;
         Latency link = below((limit - heartbeat) / 2, draw);
         Latency disk = below(limit / 2, draw);
         Scenario slow = base.with(

@@ -4,7 +4,6 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.Units;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -75,28 +74,6 @@ public record Setting(
                 heartbeatNanos,
                 settings,
                 null); // means all other nodes; a list per node would not fit into memory in a huge cluster
-    }
-
-    /** Creates a setting without entries of {@code cluster.settings}. */
-    public Setting(
-            NodeId self,
-            List<NodeId> nodes,
-            int index,
-            boolean starts,
-            boolean restarted,
-            NodeId initialLeader,
-            long timeoutNanos,
-            long heartbeatNanos) {
-        this(
-                self,
-                nodes,
-                index,
-                starts,
-                restarted,
-                initialLeader,
-                timeoutNanos,
-                heartbeatNanos,
-                Collections.emptyMap());
     }
 
     /**
