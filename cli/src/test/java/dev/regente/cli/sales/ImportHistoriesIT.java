@@ -2,6 +2,7 @@ package dev.regente.cli.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.cli.sales.ShopHistory.Event;
 import dev.regente.cli.sales.TestShop.Result;
 import dev.regente.sales.client.SalesCommand;
@@ -60,7 +61,7 @@ class ImportHistoriesIT {
 
     @BeforeEach
     void openShop() throws Exception {
-        shop = new TestShop(client, connection, directory);
+        shop = new TestShop(client, connection, directory, cluster.address(1).toString());
     }
 
     /**
@@ -78,18 +79,22 @@ class ImportHistoriesIT {
             NONE         NO_IDS  MONDAY_THEN_WEEK 2 PLAIN               | --all, --again, delete recorded | 0
             SOME         LONG    UTC_DAY          1 PLAIN               | --again, delete recorded, --all | 0
             SOME         PER_DAY DAY              1 PLAIN               | --again, ignore ids | 0
-            NONE         PER_TILL DAY             2 TWICE               | ignore ids, --all, --again | 0
-            NONE         LONG    DAY              1 AMOUNT_CORRECTED    | void, ignore ids | 0
+            NONE         PER_TILL DAY             2 TWICE               | ignore ids, --all | 0
+            NONE         LONG    DAY              1 AMOUNT_CORRECTED    | void, --again | 0
             NONE         NO_IDS  DAY              1 AMOUNT_CORRECTED    | void | 0
-            NONE         LONG    SO_FAR           1 SALE_VOIDED         | delete voided | 0
+            NONE         LONG    SO_FAR           1 SALE_VOIDED         | --again | 0
+            NONE         NO_IDS  SO_FAR           1 SALE_VOIDED         | delete voided, --again | 0
             TWO_SELLERS  NO_IDS  DAY              1 PLAIN               | delete other seller's, --again | 0
             NONE         LONG    UTC_DAY          1 BLIND_AGAIN         | --all | 0
             SOME         LONG    DAY              1 BLIND_ALL           | --again, void, ignore ids | 0
             NONE         NO_IDS  DAY              2 VOIDED_BY_MISTAKE   | --all, restore | 0
-            NONE         NO_IDS  DAY              2 VOIDED_AND_REPEATED | --all, add note, --again | 0
-            NONE         LONG    DAY              2 VOIDED_AND_REPEATED | --all, ignore ids, --again | 0
+            NONE         NO_IDS  DAY              2 VOIDED_AND_REPEATED | --all | 0
+            NONE         LONG    DAY              2 VOIDED_AND_REPEATED | --all | 0
+            NONE         SHORT   DAY              1 VOIDED_TWICE        | --again | 0
+            NONE         NO_IDS  DAY              2 WRONG_STORE         | --all | 0
+            NONE         LONG    DAY              1 WRONG_STORE         | --again | 0
             SOME         LONG    DAY              1 ADVICE_OF_0_13      | --again | 0
-            SOME         NO_IDS  DAY              2 ADVICE_OF_0_13      | --again, add note, --all | 0
+            SOME         NO_IDS  DAY              2 ADVICE_OF_0_13      | --again, --all | 0
             NONE         LONG    DAY              1 LINE_REMOVED        | "" | 7
             OTHER_SELLER LONG    DAY              1 PLAIN               | "" | 261
             NONE         NO_IDS  DAY              1 TYPED_SALE_VOIDED   | "" | 41
@@ -137,17 +142,15 @@ class ImportHistoriesIT {
     }
 
     @Test
-    void importOfTheWrongColumnIsVoidedAndRepeatedWithoutItsIds() throws Exception {
+    void importOfTheWrongColumnIsVoidedAndRepeated() throws Exception {
         String cards = "id,date,Gross,Net\n#-a,2021-09-23,100.00,97.00\n#-b,2021-09-23,50.00,48.00\n";
         run(cards, "--column=amount=Net");
 
         Result changed = run(cards, "--column=amount=Gross");
         shop.voidImport(shop.listImports().get(0));
-        Result refused = run(cards, "--column=amount=Gross", "--again");
-        run(cards, "--column=amount=Gross", "--column=ignore=id");
+        run(cards, "--column=amount=Gross", "--again");
 
         assertThat(ImportMessage.read(changed.err())).containsKey(ImportMessage.CHANGED);
-        assertThat(ImportMessage.read(refused.err())).containsKey(ImportMessage.ID_TAKEN);
         assertThat(shop.total()).isEqualTo(150);
     }
 
@@ -159,13 +162,12 @@ class ImportHistoriesIT {
         run(orders);
         shop.voidImport(shop.listImports().get(0));
 
-        assertThat(run(orders).err()).contains("Use --again to record the rest again");
+        assertThat(run(orders).err()).contains("Use --again to record them again");
         run(orders, "--again");
 
         assertThat(shop.total()).isEqualTo(42);
     }
 
-    /** Why the lines keep their voided ids: the repetition cannot tell its own sales from another till's. */
     @ParameterizedTest
     @ValueSource(strings = {"--again", "--all"})
     void fileThatWasRecordedAgainAfterAVoidIsNotRecordedOnceMore(String choice) throws Exception {
@@ -177,7 +179,84 @@ class ImportHistoriesIT {
         Result repeated = run(till, "--all", "--json");
 
         assertThat(shop.total()).isEqualTo(50);
-        assertThat(ImportMessage.read(repeated.err())).containsOnlyKeys(ImportMessage.VOIDED_IDS_NOTE);
+        assertThat(repeated.err()).isEmpty();
+    }
+
+    @Test
+    void allRecordsAVoidedLineThatLooksLikeASaleOfAnotherTillOnce() throws Exception {
+        String first = "date,product,amount\n2021-09-24,#,10.00\n2021-09-24,cake,25.00\n";
+        run(first);
+        shop.voidImport(shop.listImports().get(0));
+        run("date,product,amount\n2021-09-24,# coffee,10.00\n");
+
+        Result all = run(first, "--all");
+        run(first, "--all");
+
+        assertThat(shop.total()).isEqualTo(45);
+        assertThat(ImportMessage.read(all.out())).containsKey(ImportMessage.RECORDED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"note, ''", "id, ''", "note, 2021-09-21;25;#-tuesday", "id, 2021-09-21;25;#-tuesday"})
+    void saleThatWasVoidedByItselfComesBackOnlyWithAll(String heading, String more) throws Exception {
+        String monday = "date;amount;" + heading + "\n2021-09-20;10;#-tea\n2021-09-20;9000;#-error\n";
+        int others = more.isEmpty() ? 10 : 35;
+        run(monday);
+
+        for (int round = 0; round < 2; round++) {
+            voidSale(9000);
+            assertThat(run(monday + more).status()).isEqualTo(1);
+            assertThat(ImportMessage.read(run(monday + more, "--again").err())).containsKey(ImportMessage.STAYS_VOIDED);
+            assertThat(ImportMessage.read(
+                            run(monday + more, "--again", "--json").err()))
+                    .containsKey(ImportMessage.STAYS_VOIDED);
+            assertThat(shop.total()).isEqualTo(others);
+
+            String rest = heading.equals("id") || more.isEmpty() ? more : "";
+            assertThat(ImportMessage.read(run(monday + rest, "--all").err())).containsKey(ImportMessage.COMES_BACK);
+            run(monday + rest, "--all");
+            assertThat(shop.total()).isEqualTo(others + 9000);
+        }
+    }
+
+    private void voidSale(int amount) throws Exception {
+        for (JsonNode sale : shop.listSales()) {
+            if (TestShop.amountOf(sale) == amount) {
+                shop.manager.voidSale(sale.path("id").asText(), "wrong");
+            }
+        }
+    }
+
+    @Test
+    void typedSaleThatWasVoidedForItsLineDoesNotHideIt() throws Exception {
+        shop.type(TestShop.SELLER, LocalDate.of(2021, 9, 20), 10);
+        voidSale(10);
+
+        assertThat(run("store,date,amount\n#,2021-09-20,10.00\n").status()).isZero();
+
+        assertThat(shop.total()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"note, true", "id, true", "note, false"})
+    void fileWithTheWrongOrderOfDatesIsVoidedAndImportedRightly(String heading, boolean asAWhole) throws Exception {
+        String file = "date,amount," + heading + "\n02/09/2021,10.00,#-a\n03/09/2021,25.00,#-b\n";
+        run(file, "--month-first");
+        assertThat(ImportMessage.read(run(file, "--day-first").err())).containsKey(ImportMessage.ELSEWHERE);
+        if (asAWhole) {
+            shop.voidImport(shop.listImports().get(0));
+        } else {
+            voidSale(10);
+            voidSale(25);
+        }
+
+        assertThat(ImportMessage.read(run(file, "--day-first").err())).containsKey(ImportMessage.VOIDED);
+        run(file, "--day-first", "--again");
+        run(file, "--day-first");
+
+        assertThat(shop.listSales())
+                .map(sale -> sale.path("date").asText())
+                .containsExactly("2021-09-03", "2021-09-02");
     }
 
     /** With its ids, the repeated file would take the other till's sales for its own. */
@@ -216,9 +295,8 @@ class ImportHistoriesIT {
         assertThat(shop.total()).isEqualTo(60);
     }
 
-    /** Only for a line in the middle is a large file read again. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 10_000, 20_001})
+    @ValueSource(ints = {1, 10_000})
     void stopOfALargeFileShowsTheLineThatLooksRecorded(int amount) throws Exception {
         StringBuilder file = new StringBuilder("store,date,amount\n");
         IntStream.rangeClosed(1, 20_001).forEach(each -> file.append("#,2021-09-25," + each + ".00\n"));

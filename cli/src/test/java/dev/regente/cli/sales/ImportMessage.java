@@ -27,22 +27,22 @@ enum ImportMessage {
             "Not done: the import stopped after * sales because some lines are invalid. Fix them and import the file again"
                     + " with --again, which skips the sales already recorded." + Texts.ID_TAKEN),
     CHANGED("* imported from this file with different options or by an earlier release, and will not be updated. To"
-            + " correct this, have a manager void the earlier import (void --import), then import the file again: with"
-            + " --column \"ignore=HEADING\" if it has a column of ids." + Texts.ORDERS),
-    OTHER_DAYS(
-            "--other-days new is right unless Regente 0.9 or earlier imported these days. In that case, use --other-days"
-                    + " recorded.",
-            "Not done: nothing was imported, because * line(s), starting at line *, may already be recorded under another"
-                    + " day. If they are, remove them from the file; otherwise use --other-days new"),
-    VOIDED(
-            "Not done: nothing was imported, because * sale(s) of this file were imported earlier and then voided. Delete"
-                    + " the lines of those that must stay voided. Use --again to record the rest again, along with the other *"),
+            + " correct this, have a manager void the earlier import (void --import), then import the file again."),
+    ELSEWHERE(
+            "Nothing was imported from *: this file is already recorded for another store or with other dates. If that"
+                    + " was wrong, have a manager void that import (void --import), and repeat this command. If these are other"
+                    + " sales, add a column that names their store"),
+    VOIDED("Not done: nothing was imported, because * sale(s) of this file were imported earlier and then voided. Use"
+            + " --again to record them again, along with the other *"),
+    VOIDED_ALONE("Not done: nothing was imported, because * line(s) look like sales that were voided one by one. Use"
+            + " --again to leave them out and import only the other *, or --all to record them too"),
+    STAYS_VOIDED("* left out. Only --all records such lines."),
+    COMES_BACK("* by itself. With --all, such lines are recorded again."),
     RESTORE("if the earlier import was voided by mistake, restore it instead: sales restore --import * --reason TEXT"),
 
-    AFTER_VOID("* of the import * voided. To undo that: sales restore --import * --reason TEXT\n"
-            + "If you import the file again, and it has a column of ids, add --column \"ignore=HEADING\"."
-            + Texts.ORDERS),
-
+    AFTER_VOID(
+            "* of the import * voided. To undo that: sales restore --import * --reason TEXT\n"
+                    + "If you import the file again, and its ids restart each day or on each till, add --column \"ignore=HEADING\"."),
     QUESTION("Were these very sales typed or imported before, and not voided?"),
     CHOOSE("  All: use --again, which leaves them out.\n"
             + "  None (the recorded sales are of another till or other hours, and not in this file): use --all.\n"
@@ -53,14 +53,9 @@ enum ImportMessage {
             + " was, use --all."),
     NEW_IDS_DELETE("Warning: --again leaves out * not recorded. Were these very sales typed or imported before? Only if"
             + " none was, delete every recorded sale from the file, and use --all."),
-    VOIDED_IDS_IGNORE(Texts.VOIDED_IDS + "import the file with --column \"ignore=id\"."),
-    VOIDED_IDS_NOTE(
-            Texts.VOIDED_IDS + "add a column \"note\" with any text to the file, which gives its lines new ids."),
-
     LEFT_OUT("  All: nothing is left to do.\n  None: repeat the command with --all, and without --again.\n  Some:"),
     LEFT_OUT_REDO("  All: nothing is left to do.\n  None or some:"),
     RECORDED("  None: nothing is left to do.\n  All or some:"),
-    PARTLY_RECORDED("  Only a part of them was recorded now, so in each case:"),
     VOID(" have a manager run \"sales void --import * --reason TEXT\", then"),
     REDO(" import the file again, without --again or --all."),
     REDO_WITHOUT_IDS(" import the file again with --column \"ignore=id\", without --again or --all."),
@@ -68,7 +63,8 @@ enum ImportMessage {
     /** Facts, and advice that repeats one of the above. */
     OTHER(
             "*: * sale*, R$ *\n",
-            "* recorded, * were there already, 0 left out.",
+            "Dates were read as MM/DD/YYYY.",
+            "* recorded, * were there already, * left out.",
             "* there already, from an earlier import of this file.",
             "* there already: same day, store, seller and amount.",
             "* recorded before and then voided.",
@@ -80,25 +76,14 @@ enum ImportMessage {
             "Columns that are not used: *. To import one, give it a role, as in --column \"product=HEADING\".",
             "The column * is not counted. Its sum over the imported lines is R$ *\n",
             "The option * changed nothing: the file gives the same sales without it.",
-            "* line(s) look like sales of the day before or after. Are they new, or already recorded? For example:\n"
-                    + "  line *\n  recorded sale: *\nThe file's time is in UTC, so in the shop this line belongs to *\n",
-            "* line(s), starting at line *, resemble sales of the day before or after, and count as new. If this file"
-                    + " overlaps one that release 0.9 or earlier imported, check these lines for duplicates.",
-            "Not done: nothing was imported, because some lines look like sales of another day. Repeat the command with"
-                    + " --other-days new or --other-days recorded",
             "Not done: nothing was imported, because * line(s) look like sales that are already recorded. If they all are,"
                     + " use --again to import only the other *",
             "* not recorded. Were these very sales typed or imported before? Only if none was, use --all"),
     EXAMPLE("  line *: *\n");
 
     private static final class Texts {
-        static final String ORDERS = " Do not ignore order numbers or order ids.";
         static final String ID_TAKEN = " If the file corrects an earlier import, void that first. If the file is right,"
                 + " import it instead with --column \"ignore=id\", without --again or --all";
-        static final String VOIDED_IDS =
-                "Warning: --all cannot record * line(s) that look recorded, because they were imported and then voided. If"
-                        + " that void was a mistake, restore the import instead. Otherwise, if these very sales are not recorded"
-                        + " now, ";
     }
 
     @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list

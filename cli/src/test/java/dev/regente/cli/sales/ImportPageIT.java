@@ -2,6 +2,8 @@ package dev.regente.cli.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sales.client.model.SalesClient;
+import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.client.view.LocalizedMessages;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,37 +101,25 @@ class ImportPageIT extends PagesFixture {
     }
 
     @Test
-    void eveningThatResemblesTheNextDayNeedsAnAnswerForEachFile() throws Exception {
-        String sale = "Loja;Vendedor;Created (UTC);Valor\nmartins-1;45678901234;2024-04-19 %s;20,00\n";
+    void saleThatWasVoidedByItselfIsLeftOutUnlessTheBoxIsTicked() throws Exception {
+        String headings = "Loja;Vendedor;Data;Valor\n";
+        String sale = "martins-1;45678901234;2024-04-%d;%d,00\n";
         openImport();
-        // The return keeps the total that the other tests expect.
-        upload("friday.csv", sale.formatted("15:00") + "martins-1;45678901234;2024-04-19 16:00;-20,00\n");
-        browser.awaitText("#import .found", "friday.csv");
-        press("#import-record");
-        browser.awaitText("#import-status", "Vendas registradas: 2");
+        upload("friday.csv", headings + sale.formatted(19, 9000));
+        recordAndAwaitTotal("friday.csv", "10.670,00");
+        SalesClient manager = cluster.client();
+        manager.login(TestShop.MANAGER, "demo");
+        SalesQuery friday = new SalesQuery("2024-04-19", "2024-04-19", null, "martins-1", null, null, 1, null);
+        manager.voidSale(manager.fetchSales(friday).at("/sales/0/id").asText(), "erro");
 
-        for (String name : new String[] {"thursday.csv", "copy.csv"}) {
-            upload(name, sale.formatted("00:20"));
-            browser.awaitText(
-                    "#import",
-                    name,
-                    "Linha 2: 18 de abr. de 2024",
-                    "Venda registrada: 19 de abr. de 2024",
-                    "está em UTC; por isso, na loja, esta linha é de 18 de abr. de 2024",
-                    "0.9 ou anterior");
-            assertThat(browser.readText("#import")).doesNotContain("Registrar", "nada para registrar", "mesmo dia");
-            choose("#import-other-days", "recorded");
-            browser.awaitText("#import", "Não há nada para registrar");
-            assertThat(browser.readText("#import")).doesNotContain("mesmo dia");
-            choose("#import-other-days", "new");
-            browser.awaitText("#import", "Registrar 1 venda");
-        }
-        choose("#import-other-days", "");
-        browser.awaitText("#import .doubt", "Venda registrada");
+        upload("april.csv", headings + sale.formatted(19, 9000) + sale.formatted(20, 15));
+
+        browser.awaitText("#import-alike", "canceladas uma a uma: 1");
+        browser.awaitText("#import-left", "Vendas a registrar: 1", "15,00");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
-        browser.emulatePhone();
-        assertThat(browser.isTooWide()).as("sideways scrolling on a phone").isFalse();
-        browser.emulateDesktop();
+        press("#import-alike input");
+        browser.awaitText("#import-record", "Registrar 2 vendas");
+        browser.awaitText("#total", "1.670,00");
     }
 
     @Test

@@ -8,16 +8,13 @@ import static dev.regente.cli.sales.ImportMessage.ID_USED;
 import static dev.regente.cli.sales.ImportMessage.LEFT_OUT;
 import static dev.regente.cli.sales.ImportMessage.LEFT_OUT_REDO;
 import static dev.regente.cli.sales.ImportMessage.NEW_IDS;
-import static dev.regente.cli.sales.ImportMessage.OTHER_DAYS;
-import static dev.regente.cli.sales.ImportMessage.PARTLY_RECORDED;
 import static dev.regente.cli.sales.ImportMessage.QUESTION;
 import static dev.regente.cli.sales.ImportMessage.RECORDED;
 import static dev.regente.cli.sales.ImportMessage.REDO_WITHOUT_IDS;
 import static dev.regente.cli.sales.ImportMessage.RESTORE;
 import static dev.regente.cli.sales.ImportMessage.VOID;
 import static dev.regente.cli.sales.ImportMessage.VOIDED;
-import static dev.regente.cli.sales.ImportMessage.VOIDED_IDS_IGNORE;
-import static dev.regente.cli.sales.ImportMessage.VOIDED_IDS_NOTE;
+import static dev.regente.cli.sales.ImportMessage.VOIDED_ALONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.cli.sales.ShopHistory.Sale;
@@ -136,6 +133,25 @@ final class ImportingManager {
         }
     }
 
+    /** Imports a file for the wrong store, voids that import, and imports the file for the right one. */
+    void importAfterWrongStore(List<Sale> file) throws Exception {
+        TestShop other = shop.openAnother();
+        List<String> options = history.idsRestart() ? List.of(IGNORE_IDS, "--all") : List.of("--all");
+        assertThat(other.importFile(
+                                history.toCsv(shop.store, file),
+                                concat(options, "--store-name=" + shop.store + "=" + other.store))
+                        .status())
+                .isZero();
+        other.listImports().forEach(other::voidImport);
+        justVoided = file;
+        importFile(file);
+        assertThat(other.total()).isZero();
+    }
+
+    private static List<String> concat(List<String> options, String more) {
+        return Stream.concat(options.stream(), Stream.ofNullable(more)).toList();
+    }
+
     /** The commands for one export. */
     private final class Dialogue {
         private final List<Sale> export;
@@ -143,7 +159,6 @@ final class ImportingManager {
         private final List<String> earlierImports = shop.listImports();
         private final Set<String> options = new LinkedHashSet<>();
         private String choice;
-        private String note = "";
         private Import corrected;
         private Import voidedByMistake;
         private Map<ImportMessage, List<String>> told = Map.of();
@@ -151,16 +166,13 @@ final class ImportingManager {
         Dialogue(List<Sale> export) throws Exception {
             this.export = export;
             file = new ArrayList<>(export);
-            // A void advises this for all ids. Where they do not restart, the import's own messages must be enough.
             if (export.equals(justVoided) && history.idsRestart()) {
                 ignoreIds();
             }
         }
 
         TestShop.Result run() throws Exception {
-            return shop.importFile(
-                    history.toCsv(shop.store, file, note),
-                    Stream.concat(options.stream(), Stream.ofNullable(choice)).toList());
+            return shop.importFile(history.toCsv(shop.store, file), concat(List.copyOf(options), choice));
         }
 
         Import finish() throws Exception {
@@ -184,9 +196,9 @@ final class ImportingManager {
 
         /** Takes the step that a stop asks for, and returns whether the file needs no further command. */
         private boolean answerStop() throws Exception {
-            if (voidedByMistake != null && wasTold(RESTORE, VOIDED_IDS_IGNORE, VOIDED_IDS_NOTE)) {
+            if (voidedByMistake != null && wasTold(RESTORE)) {
                 steps.add("restore");
-                for (String id : told.getOrDefault(RESTORE, voidedByMistake.ids())) {
+                for (String id : told.get(RESTORE)) {
                     shop.restoreImport(id);
                 }
                 return true;
@@ -195,19 +207,17 @@ final class ImportingManager {
                 steps.add("void");
                 voidImport(corrected);
                 corrected = null;
-                if (!wasTold(CHOOSE)) {
+                if (wasTold(ID_USED)) {
                     ignoreIds();
                 }
-            } else if (wasTold(CHOOSE, ID_USED, VOIDED) && file.removeIf(voided::contains)) {
+            } else if (wasTold(CHOOSE, ID_USED) && file.removeIf(voided::contains)) {
                 steps.add("delete voided");
             } else if (wasTold(CHOOSE) && file.removeIf(history::isOfOtherSeller)) {
                 steps.add("delete other seller's");
             } else if (wasTold(IDS_REPEATED, ID_TAKEN) || (wasTold(ID_USED) && history.idsRestart())) {
                 ignoreIds();
-            } else if (wasTold(ID_USED, VOIDED)) {
+            } else if (wasTold(ID_USED, VOIDED, VOIDED_ALONE)) {
                 choose("--again");
-            } else if (wasTold(OTHER_DAYS)) {
-                options.add("--other-days=new");
             } else {
                 assertThat(told).containsKey(CHOOSE);
                 answerQuestion();
@@ -219,10 +229,6 @@ final class ImportingManager {
             Answer answer = answer();
             if (answer == Answer.ALL) {
                 choose("--again");
-            } else if (wasTold(VOIDED_IDS_IGNORE)) {
-                ignoreIds();
-            } else if (wasTold(VOIDED_IDS_NOTE)) {
-                addNote();
             } else {
                 if (answer == Answer.SOME) {
                     steps.add("delete recorded");
@@ -238,15 +244,14 @@ final class ImportingManager {
                 return true;
             }
             Answer answer = answer();
-            if (!wasTold(PARTLY_RECORDED) && answer == (wasTold(RECORDED) ? Answer.NONE : Answer.ALL)) {
+            if (answer == (wasTold(RECORDED) ? Answer.NONE : Answer.ALL)) {
                 return true;
             }
             if (wasTold(LEFT_OUT) && answer == Answer.NONE) {
                 choose("--all");
                 return false;
             }
-            assertThat(wasTold(LEFT_OUT, LEFT_OUT_REDO, RECORDED, PARTLY_RECORDED))
-                    .isTrue();
+            assertThat(wasTold(LEFT_OUT, LEFT_OUT_REDO, RECORDED)).isTrue();
             assertThat(wasTold(NEW_IDS) && wasTold(LEFT_OUT_REDO))
                     .as("the warning contradicts the result")
                     .isFalse();
@@ -283,11 +288,6 @@ final class ImportingManager {
             steps.add("ignore ids");
             options.add(IGNORE_IDS);
             choice = null;
-        }
-
-        private void addNote() {
-            steps.add("add note");
-            note += "x";
         }
     }
 }

@@ -56,6 +56,9 @@ record ShopHistory(Typed typed, Ids ids, Cut cut, int tills, Event event) {
         TYPED_SALE_VOIDED,
         VOIDED_BY_MISTAKE,
         VOIDED_AND_REPEATED,
+        VOIDED_TWICE,
+        /** The file is first imported for another store, and voided. */
+        WRONG_STORE,
         BLIND_ALL,
         BLIND_AGAIN,
         /** Each import that stops is repeated with --all, as 0.13.0 advised. Then the manager follows the upgrade notes. */
@@ -100,6 +103,7 @@ record ShopHistory(Typed typed, Ids ids, Cut cut, int tills, Event event) {
         all.removeIf(one -> (one.ids == Ids.PER_TILL && one.tills == 1)
                 || (one.typed == Typed.TWO_SELLERS && one.event != Event.PLAIN)
                 || (one.typed == Typed.SOME && one.ids == Ids.PER_TILL && one.event == Event.BLIND_AGAIN)
+                || (one.event == Event.WRONG_STORE && one.hasIdColumn() && one.cut != Cut.DAY)
                 || one.typed == Typed.OTHER_SELLER
                 || one.event == Event.TYPED_SALE_VOIDED);
         return all;
@@ -197,6 +201,12 @@ record ShopHistory(Typed typed, Ids ids, Cut cut, int tills, Event event) {
                 manager.importFile(file);
                 manager.importFile(file);
             }
+            case VOIDED_TWICE -> {
+                manager.voidImport(manager.importFile(file));
+                manager.voidImport(manager.importFile(file));
+                manager.importFile(file);
+            }
+            case WRONG_STORE -> manager.importAfterWrongStore(file);
             case BLIND_ALL -> manager.importBlindly(file, "--all");
             case BLIND_AGAIN -> manager.importBlindly(file, "--again");
             default -> importFile(file, manager);
@@ -215,11 +225,9 @@ record ShopHistory(Typed typed, Ids ids, Cut cut, int tills, Event event) {
         return ids == Ids.PER_DAY || ids == Ids.PER_TILL;
     }
 
-    /** @param note the text of a further column, or an empty string */
-    String toCsv(String store, List<Sale> sales, String note) {
+    String toCsv(String store, List<Sale> sales) {
         StringBuilder text = new StringBuilder(ids == Ids.NO_IDS ? "" : ids == Ids.UNUSED ? "Transaction ID," : "id,");
-        text.append(cut == Cut.UTC_DAY ? "Created (UTC)" : "date")
-                .append(note.isEmpty() ? ",store,amount\n" : ",store,amount,note\n");
+        text.append(cut == Cut.UTC_DAY ? "Created (UTC)" : "date").append(",store,amount\n");
         for (Sale sale : sales) {
             String id =
                     switch (ids) {
@@ -230,8 +238,7 @@ record ShopHistory(Typed typed, Ids ids, Cut cut, int tills, Event event) {
                         case NO_IDS -> "";
                     };
             String time = sale.time().plusHours(cut == Cut.UTC_DAY ? 3 : 0).toString();
-            text.append(id + time.replace('T', ' ') + ":00," + store + "," + sale.amount + ".00")
-                    .append(note.isEmpty() ? "\n" : "," + note + "\n");
+            text.append(id + time.replace('T', ' ') + ":00," + store + "," + sale.amount + ".00\n");
         }
         return text.toString();
     }

@@ -3,6 +3,7 @@ package dev.regente.cli.sales;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sales.client.controller.ImportCommand;
 import dev.regente.sales.client.controller.SalesAction;
 import dev.regente.sales.client.controller.SalesOptions;
@@ -13,10 +14,15 @@ import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.file.SaleBatch;
 import dev.regente.sales.file.model.SaleDetails;
 import dev.regente.sales.file.model.SaleRow;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.math.BigDecimal;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -33,6 +39,8 @@ final class TestShop {
     static final String SELLER = "12345678901";
     static final String OTHER_SELLER = "23456789012";
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final AtomicInteger STORES = new AtomicInteger();
 
     /** The exit status and the outputs of a command. */
@@ -50,10 +58,12 @@ final class TestShop {
     final SalesClient manager;
     private final List<String> connection;
     private final Path directory;
+    private final String server;
     private final StringBuilder transcript = new StringBuilder();
 
     /** @param connection the options with which the command is logged in as the manager */
-    TestShop(SalesClient manager, List<String> connection, Path directory) throws SalesException {
+    TestShop(SalesClient manager, List<String> connection, Path directory, String server) throws SalesException {
+        this.server = server;
         this.manager = manager;
         this.connection = connection;
         this.directory = directory;
@@ -62,12 +72,63 @@ final class TestShop {
         manager.addStore(store, "Shop " + number, String.valueOf(90_000_000_000_000L + number), "atakadao");
     }
 
-    Result importFile(String text, List<String> options) throws IOException {
+    TestShop openAnother() throws SalesException {
+        return new TestShop(manager, connection, directory, server);
+    }
+
+    /** Imports a file, and checks that it records what the previews of the command and of the page have said. */
+    Result importFile(String text, List<String> options) throws Exception {
         Path file = Files.writeString(directory.resolve(store + ".csv"), text);
-        transcript.append('\n').append(text);
         List<String> line = new ArrayList<>(List.of("import", file.toString(), "--seller", SELLER));
         line.addAll(options);
-        return run(new ImportCommand(), line);
+        transcript.append('\n').append(text);
+        if (options.contains("--dry-run")) {
+            return run(new ImportCommand(), line);
+        }
+        int length = transcript.length();
+        Stream<String> dryRun = Stream.concat(line.stream(), Stream.of("--dry-run", "--json"));
+        Result preview = run(new ImportCommand(), dryRun.distinct().toList());
+        transcript.setLength(length);
+        JsonNode page = previewOnPage(text, options);
+        int count = listSales().size();
+        int total = total();
+
+        Result result = run(new ImportCommand(), line);
+
+        if (result.status() == 0) {
+            String recorded = (listSales().size() - count) + " sales, " + (total() - total) + ".00";
+            assertThat(describe(JSON.readTree(preview.out()).path("file")))
+                    .as("the command's preview")
+                    .isEqualTo(recorded);
+            // Unlike --all and --again, the page always asks before it ignores ids.
+            if (!page.at("/unusable/reason").asText().startsWith("file-ids-")) {
+                assertThat(describe(page)).as("the page's preview").isEqualTo(recorded);
+            }
+        }
+        return result;
+    }
+
+    private static String describe(JsonNode preview) {
+        return preview.path("left").asInt() + " sales, "
+                + preview.path("leftTotal").asText();
+    }
+
+    private JsonNode previewOnPage(String text, List<String> options) throws Exception {
+        List<String> answers = options.stream()
+                .filter(option -> option.matches("--(column=|store-name=|\\w+-first).*"))
+                .map(option -> option.substring(2))
+                .toList();
+        String query = "?forward=true&file=" + store + ".csv&store=" + store + "&seller=" + SELLER + "&alike="
+                + options.contains("--all")
+                + (options.contains("--again") ? "&ids=same" : "")
+                + "&answers=" + URLEncoder.encode(JSON.writeValueAsString(answers), StandardCharsets.UTF_8);
+        HttpRequest request = HttpRequest.newBuilder(URI.create(server + "/api/import-preview" + query))
+                .header("Authorization", "Bearer " + manager.session().token())
+                .POST(HttpRequest.BodyPublishers.ofString(text))
+                .build();
+        HttpResponse<String> answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return JSON.readTree(answer.body());
     }
 
     void voidImport(String id) {

@@ -33,10 +33,18 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
 
     /** The totals of a group of sales: their number, the sum of their amounts, and their first and last date. */
     public record Sum(int count, BigDecimal total, LocalDate from, LocalDate to) {
-        private static final Sum NONE = new Sum(0, BigDecimal.ZERO, LocalDate.MAX, LocalDate.MIN);
+        static final Sum NONE = new Sum(0, BigDecimal.ZERO, LocalDate.MAX, LocalDate.MIN);
 
-        private Sum plus(BigDecimal amount, LocalDate day) {
-            return new Sum(count + 1, total.add(amount), day.isBefore(from) ? day : from, day.isAfter(to) ? day : to);
+        Sum plus(BigDecimal amount, LocalDate day) {
+            return plus(new Sum(1, amount, day, day));
+        }
+
+        Sum plus(Sum other) {
+            return new Sum(
+                    count + other.count,
+                    total.add(other.total),
+                    other.from.isBefore(from) ? other.from : from,
+                    other.to.isAfter(to) ? other.to : to);
         }
     }
 
@@ -60,7 +68,7 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
      * @param progress is called with the number of lines read since its previous call
      */
     public FileSummary(LocalDate today, boolean manager, IntConsumer progress) {
-        duplicates = new DuplicateFinder(today, manager, notes::add);
+        duplicates = new DuplicateFinder(today, manager);
         this.progress = progress;
     }
 

@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -65,6 +64,9 @@ public final class SalesFile {
 
     /** The error code for a file whose ids are already used by recorded sales from another source. */
     public static final String IDS_USED = "file-ids-used";
+
+    /** The error code for a file whose sales are recorded for another store, or with other dates. */
+    public static final String RECORDED_ELSEWHERE = "file-recorded-elsewhere";
 
     /**
      * The error code for a file with unanswered {@link ImportQuestion}s. The user can resolve it with
@@ -123,13 +125,9 @@ public final class SalesFile {
         unclearAmount = file.columns().headerError().orElse(null);
     }
 
-    boolean skipsQuestions() {
-        return options.answers().skipsQuestions();
-    }
-
-    /** Returns the time zone of the shop. */
-    ZoneId zone() {
-        return options.zone();
+    /** Returns whether any line has a date. Otherwise all sales get today's. */
+    boolean hasDates() {
+        return format.hasDates();
     }
 
     private OptionPreview preview() {
@@ -489,13 +487,13 @@ public final class SalesFile {
                 && !digests.all().equals(digests.sales())
                 && recorded.hasSale(SaleIdGenerator.generateId(digests.sales(), firstPosition))) {
             digest = digests.all();
-            return recorded.findImportedFileName(importId()).isPresent();
+            return recorded.findImport(importId()).isPresent();
         }
         return false;
     }
 
     private <E extends Exception> boolean isImported(RecordedSales<E> recorded, String name) throws E {
-        if (recorded.findImportedFileName(importId()).isPresent()) {
+        if (recorded.findImport(importId()).isPresent()) {
             return true;
         }
         SaleIdGenerator.Digests digests = idGenerator.finishDigests();
@@ -503,7 +501,8 @@ public final class SalesFile {
         // them apart.
         UUID older = UUID.nameUUIDFromBytes(digests.sales().getBytes(StandardCharsets.UTF_8));
         return !digests.all().equals(digests.sales())
-                && recorded.findImportedFileName(older)
+                && recorded.findImport(older)
+                        .map(RecordedSales.Import::file)
                         .filter(file -> file.isEmpty() || file.equals(name))
                         .isPresent();
     }

@@ -98,7 +98,8 @@ class ColumnsTest {
         Upload upload = check(
                 "id;data;valor;nome_produto;metodo_pagamento;cliente / a;13/03/2026;10,00;Café;Pix;Eva", "sul", "1");
         ImportedSales servers = new ImportedSales();
-        servers.sales.put("a", new Recorded("a", "2026-03-13", "sul", "1", "10.00", false, Set.of(recorded)));
+        servers.sales.put(
+                "a", new Recorded("a", "2026-03-13", "sul", "1", "10.00", RecordedSales.State.VALID, Set.of(recorded)));
         DuplicateFinder finder = upload.summary().duplicateFinder();
         finder.compareWithRecordedSales(
                 servers, upload.file(), "file", upload.summary().totalsByStore(), true);

@@ -13,12 +13,9 @@ import java.io.IOException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Times in UTC get the shop's day, and still match the sales that were imported under another day. */
+/** Times in UTC get the shop's day, and their ids still match the sales that were imported under another day. */
 @Tag("slow")
 class DeviceDayTest {
     private static final ZoneId SHOP = ZoneId.of("America/Sao_Paulo");
@@ -53,9 +50,9 @@ class DeviceDayTest {
         "America/Sao_Paulo, false, TIME_COLUMN",
         "America/Sao_Paulo, true, ZONE_COLUMN"
     })
-    void overlappingFilesOfAnEarlierReleaseDoubleNothing(ZoneId device, boolean hasIds, Form form) throws IOException {
+    void overlappingFilesOfAnEarlierReleaseDoubleNothingAfterTheUpgradeStep(ZoneId device, boolean hasIds, Form form)
+            throws IOException {
         Random random = new Random(1);
-        int leftOut = 0;
         for (int run = 0; run < 12; run++) {
             List<Line> lines = random.ints(12, 0, 72)
                     .sorted()
@@ -70,25 +67,32 @@ class DeviceDayTest {
                 earlier.importFile(form, file, form == Form.TEXT ? device : ZoneOffset.UTC, device);
             }
             List<String> dates = earlier.dates();
-            for (List<Line> file : files) {
-                leftOut += Collections.frequency(earlier.importFile(form, file, SHOP, device), "other-day-left-out");
+            for (List<Line> file : hasIds ? files : files.subList(0, 1)) {
+                earlier.importFile(form, file, SHOP, device);
                 assertThat(earlier.dates()).as("%s", file).hasSize(10).isEqualTo(dates);
             }
-            earlier.otherDays = OtherDays.RECORDED;
+            if (!hasIds) {
+                earlier.voidImports();
+                for (List<Line> file : files) {
+                    earlier.importFile(form, file, SHOP, device);
+                }
+            }
             earlier.importFile(form, lines, SHOP, device);
             assertThat(earlier.dates()).as("%s", lines).hasSize(12);
         }
-        assertThat(leftOut == 0).isEqualTo(hasIds);
     }
 
     @ParameterizedTest
     @EnumSource
-    void lineThatResemblesASaleOfTheNextDayIsRecordedWithANote(Form form) throws IOException {
+    void lineThatResemblesASaleOfTheNextDayIsRecorded(Form form) throws IOException {
         List<Line> monday = tickets("13T17:00", "14T00:30", "14T01:10");
         servers.importFile(form, tickets("14T15:00", "14T16:00"), SHOP, ZoneOffset.UTC);
 
-        assertThat(servers.importFile(form, monday, SHOP, ZoneOffset.UTC)).contains("other-day");
-        assertThat(servers.importFile(form, monday, SHOP, ZoneOffset.UTC)).doesNotContain("other-day");
+        assertThat(servers.importFile(form, monday, SHOP, ZoneOffset.UTC).similarCount())
+                .isZero();
+        assertThat(servers.importFile(form, monday, SHOP, ZoneOffset.UTC).sameCount())
+                .isEqualTo(3);
+
         assertThat(servers.dates())
                 .containsExactly("2025-07-14", "2025-07-14", "2025-07-13", "2025-07-13", "2025-07-13");
     }
@@ -104,24 +108,28 @@ class DeviceDayTest {
         "13T15:00 14T01:00, 13T14:00 13T15:00 14T01:00",
         "13T15:00 14T01:00, 14T01:00 13T15:00"
     })
-    void firstOverlappingExportAfterAnUpgradeDoublesNothing(String first, String second) throws IOException {
+    void firstOverlappingExportAfterTheUpgradeStepDoublesNothing(String first, String second) throws IOException {
         List<Line> earlier = pricedByTime(first);
         List<Line> later = pricedByTime(second);
         for (Form form : List.of(Form.TIME_COLUMN, Form.DATE_CELL)) {
             ImportedSales shop = new ImportedSales();
             shop.importFile(form, earlier, ZoneOffset.UTC, ZoneOffset.UTC);
-            shop.importFile(form, later, SHOP, SHOP);
-            assertThat(shop.question).isNotNull();
-            shop.otherDays = OtherDays.RECORDED;
+            shop.voidImports();
+            shop.importFile(form, earlier, SHOP, SHOP);
+
             for (int attempt = 0; attempt < 2; attempt++) {
-                assertThat(shop.importFile(form, later, SHOP, SHOP)).containsExactly("other-day-left-out");
+                shop.importFile(form, later, SHOP, SHOP);
                 assertThat(shop.sales.values())
+                        .filteredOn(sale -> sale.state() == RecordedSales.State.VALID)
                         .map(Recorded::amount)
                         .containsExactlyInAnyOrderElementsOf(later.stream()
                                 .map(line -> line.amount() + ".00")
                                 .toList());
                 // The second attempt may follow an interrupted import.
-                shop.sales.values().removeIf(sale -> sale.date().equals("2025-07-15") && later.size() > 3);
+                shop.sales
+                        .values()
+                        .removeIf(sale -> sale.state() == RecordedSales.State.VALID
+                                && sale.date().equals("2025-07-15"));
             }
         }
     }
@@ -139,7 +147,7 @@ class DeviceDayTest {
     @CsvSource({"24, tx-, true", "48, tx-, false", "48, '', false"})
     void dailyExportsThatAreCutInUtcCountTheirLostSalesAndAnOverlapHasNone(int hours, String prefix, boolean loses)
             throws IOException {
-        ImportedSales shop = new ImportedSales().copyAnswering(OtherDays.NEW);
+        ImportedSales shop = new ImportedSales();
         List<Line> all = IntStream.range(0, 240)
                 .mapToObj(hour -> new Line(
                         prefix.isEmpty() ? "" : prefix + hour,
@@ -158,86 +166,11 @@ class DeviceDayTest {
     }
 
     @Test
-    void importThatWasInterruptedBeforeItsEveningAsksWhenItIsRepeated() throws IOException {
-        List<Line> day = new ArrayList<>(
-                Collections.nCopies(SaleBatch.SIZE, tickets("10T15:00").get(0)));
-        day.addAll(tickets("11T01:00"));
-        servers.importFile(Form.TEXT, tickets("11T15:00"), SHOP, SHOP);
-        ImportedSales complete = servers.copyAnswering(OtherDays.NEW);
-        complete.importFile(Form.TEXT, day, SHOP, SHOP);
-        ImportedSales interrupted = complete.copyAnswering(OtherDays.UNANSWERED);
-        interrupted.sales.remove(List.copyOf(complete.sales.keySet()).get(day.size()));
-
-        interrupted.importFile(Form.TEXT, day, SHOP, SHOP);
-        assertThat(interrupted.question).extracting(OtherDays.Question::line).isEqualTo(day.size() + 1);
-
-        interrupted.otherDays = OtherDays.NEW;
-        interrupted.importFile(Form.TEXT, day, SHOP, SHOP);
-        assertThat(interrupted.sales).isEqualTo(complete.sales);
-    }
-
-    /** The interrupted import has skipped {@code more} of the voided sales. The others were part of its batch. */
-    @ParameterizedTest
-    @CsvSource({"true, 0, 0", "false, 1, 0", "false, 1, 1", "false, 2, 1", "true, 7, 3"})
-    void interruptedImportAsksAlsoBesideARecordedLastLineOrAVoidedSale(boolean overlaps, int voided, int more)
-            throws IOException {
-        repeatImportWithoutItsEvening(overlaps, voided, more);
-        assertThat(servers.question).extracting(OtherDays.Question::line).isEqualTo(SaleBatch.SIZE + more + 2);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"2, -1", "2, 3"})
-    void repeatedFileAsksNothingIfItsVoidedSalesCannotMakeWholeBatches(int voided, int more) throws IOException {
-        repeatImportWithoutItsEvening(false, voided, more);
-        assertThat(servers.question).isNull();
-    }
-
-    /** The file has {@code more} sales than a batch before its evening, and the first {@code voided} of them are voided. */
-    private void repeatImportWithoutItsEvening(boolean overlaps, int voided, int more) throws IOException {
-        LocalDateTime afternoon = LocalDateTime.parse("2025-07-10T15:00");
-        Line nextDay = new Line("ch_3QxNextDay", afternoon.plusDays(1), 30);
-        servers.importFile(Form.TEXT, List.of(nextDay, new Line("ch_3QxAlike", nextDay.time(), 25)), SHOP, SHOP);
-        List<Line> day = new ArrayList<>();
-        for (int i = 0; i < SaleBatch.SIZE + more; i++) {
-            day.add(new Line("ch_3QxSale" + i, afternoon, 40));
-        }
-        day.add(new Line("ch_3QxEvening", afternoon.plusHours(10), 25));
-        if (overlaps) {
-            day.add(nextDay);
-        }
-        servers.otherDays = OtherDays.NEW;
-        servers.importFile(Form.TEXT, day, SHOP, SHOP);
-        servers.sales.remove("ch_3QxEvening");
-        for (int i = 0; i < voided; i++) {
-            servers.sales.compute(
-                    "ch_3QxSale" + i,
-                    (id, sale) -> new RecordedSales.Recorded(
-                            id, sale.date(), sale.store(), "", sale.amount(), true, Set.of()));
-        }
-        servers.otherDays = OtherDays.UNANSWERED;
-
-        servers.importFile(Form.TEXT, day, SHOP, SHOP);
-    }
-
-    @Test
-    void repeatedFileOfWholeBatchesAsksNothingAboutLinesBeforeItsLastSale() throws IOException {
-        List<Line> days = new ArrayList<>(tickets("11T01:00"));
-        days.addAll(Collections.nCopies(SaleBatch.SIZE, tickets("12T15:00").get(0)));
-        servers.importFile(Form.TEXT, tickets("11T15:00"), SHOP, SHOP);
-        servers.otherDays = OtherDays.RECORDED;
-        servers.importFile(Form.TEXT, days, SHOP, SHOP);
-        servers.otherDays = OtherDays.UNANSWERED;
-
-        assertThat(servers.importFile(Form.TEXT, days, SHOP, SHOP)).contains("other-day-left-out");
-        assertThat(servers.sales).hasSize(days.size());
-    }
-
-    @Test
     void eveningOfANewDayIsRecordedAlthoughEarlierDaysOverlap() throws IOException {
         servers.importFile(Form.TEXT, tickets("11T17:00", "14T15:00"), SHOP, SHOP);
 
-        assertThat(servers.importFile(Form.TEXT, tickets("11T17:00", "13T17:00", "14T00:30"), SHOP, SHOP))
-                .containsExactly("other-day");
+        servers.importFile(Form.TEXT, tickets("11T17:00", "13T17:00", "14T00:30"), SHOP, SHOP);
+
         assertThat(servers.dates()).containsExactly("2025-07-11", "2025-07-14", "2025-07-13", "2025-07-13");
     }
 
@@ -269,7 +202,7 @@ class DeviceDayTest {
     }
 
     @Test
-    void oneLateMorningSaleDoesNotMakeItsDayCountAsMisdated() throws IOException {
+    void morningSaleThatResemblesOneOfTheDayBeforeIsRecordedEastOfUtc() throws IOException {
         ZoneId sydney = ZoneId.of("Australia/Sydney");
         Line dear = new Line("", LocalDateTime.parse("2025-07-13T04:00"), 99);
         Line late = new Line("", LocalDateTime.parse("2025-07-13T21:00"), 99);
@@ -285,16 +218,15 @@ class DeviceDayTest {
     }
 
     @Test
-    void morningsThatAnEarlierReleaseMisdatedAreNotDoubledEastOfUtc() throws IOException {
+    void morningsThatAnEarlierReleaseMisdatedAreNotDoubledAfterTheUpgradeStep() throws IOException {
         ZoneId sydney = ZoneId.of("Australia/Sydney");
         List<Line> days = pricedByTime("12T22:00 13T04:00 13T22:00 14T04:00 14T22:00 15T04:00");
         servers.importFile(Form.TIME_COLUMN, days.subList(0, 4), ZoneOffset.UTC, ZoneOffset.UTC);
-        servers.importFile(Form.TIME_COLUMN, days, sydney, sydney);
-        assertThat(servers.question.date()).isEqualTo("2025-07-13");
-        assertThat(servers.question.saleDate()).isEqualTo("2025-07-12");
-        servers.otherDays = OtherDays.RECORDED;
+        servers.voidImports();
+        servers.importFile(Form.TIME_COLUMN, days.subList(0, 4), sydney, sydney);
 
-        assertThat(servers.importFile(Form.TIME_COLUMN, days, sydney, sydney)).containsExactly("other-day-left-out");
+        servers.importFile(Form.TIME_COLUMN, days, sydney, sydney);
+
         assertThat(servers.dates()).hasSize(6);
     }
 
@@ -376,12 +308,11 @@ class DeviceDayTest {
             throws IOException {
         List<Line> monday = tickets("13T17:00", "14T00:30");
         servers.importFile(Form.DATE_CELL, monday, ZoneOffset.UTC, ZoneOffset.UTC);
-        servers.sales.replaceAll(
-                (id, sale) -> new Recorded(id, sale.date(), sale.store(), "", sale.amount(), true, Set.of()));
+        servers.voidImports();
         if (secondZone.equals(SHOP)) {
             servers.importFile(Form.TEXT, tickets("14T15:00"), SHOP, SHOP);
         }
-        int before = servers.sales.size();
+        int before = servers.dates().size();
 
         servers.importFile(Form.DATE_CELL, monday, secondZone, secondZone);
         servers.importFile(Form.DATE_CELL, monday, SHOP, SHOP);
@@ -389,29 +320,12 @@ class DeviceDayTest {
         assertThat(servers.dates().stream().skip(before)).containsExactly("2025-07-13", lateDay);
     }
 
-    /**
-     * The answer says that the two recorded sales are the first two lines, so the third line counts as new. If the
-     * answer were true, leaving that line out would lose a sale.
-     */
     @Test
-    @Tag("known-failure")
-    void wrongAnswerCanDoubleALaterSale() throws IOException {
+    void eveningsAreRecordedOnceIfTheLaterDayIsImportedFirst() throws IOException {
         servers.importFile(Form.TEXT, tickets("03T01:00", "03T02:00"), SHOP, SHOP);
-        Set<String> earlierIds = Set.copyOf(servers.sales.keySet());
-        List<Line> overlapping = tickets("02T01:00", "02T02:00", "03T01:00");
-        ImportedSales shop = servers.copyAnswering(OtherDays.RECORDED);
-        shop.importFile(Form.TEXT, overlapping, SHOP, SHOP);
 
-        ImportedSales repeated = shop.copyAnswering(OtherDays.NEW);
-        repeated.importFile(Form.TEXT, overlapping, SHOP, SHOP);
-        assertThat(repeated.dates())
-                .containsExactlyInAnyOrder("2025-07-01", "2025-07-01", "2025-07-02", "2025-07-02", "2025-07-02");
+        servers.importFile(Form.TEXT, tickets("02T01:00", "02T02:00", "03T01:00"), SHOP, SHOP);
 
-        ImportedSales voided = shop.copyAnswering(OtherDays.NEW);
-        voided.sales.replaceAll((id, sale) ->
-                new Recorded(id, sale.date(), sale.store(), "", sale.amount(), !earlierIds.contains(id), Set.of()));
-        voided.importFile(Form.TEXT, overlapping, SHOP, SHOP);
-        voided.sales.values().removeIf(Recorded::voided);
-        assertThat(voided.dates()).containsExactlyInAnyOrder("2025-07-01", "2025-07-01", "2025-07-02", "2025-07-02");
+        assertThat(servers.dates()).containsExactlyInAnyOrder("2025-07-01", "2025-07-01", "2025-07-02", "2025-07-02");
     }
 }

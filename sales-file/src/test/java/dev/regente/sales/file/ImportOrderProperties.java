@@ -11,10 +11,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -31,14 +29,6 @@ class ImportOrderProperties {
 
     private static final int DAYS = 7;
     private static final int SALES_PER_DAY = 6;
-
-    /** What an import without an answer does. */
-    private enum Outcome {
-        AS_WITH_NEW,
-        ASKS,
-        /** The stated exception: a repeated file still leaves out what its first import has left out. */
-        KEEPS_EARLIER_RESULT
-    }
 
     private record Week(ZoneId zone, Form form, List<Line> sales) {
         /** Summer time ends during this week in Los Angeles. */
@@ -62,10 +52,8 @@ class ImportOrderProperties {
             return new Week(zone, random.nextBoolean() ? Form.TEXT : Form.ZONE_COLUMN, sales);
         }
 
-        ImportedSales importIntoCopy(ImportedSales shop, List<Line> export, OtherDays answer) throws IOException {
-            ImportedSales copy = shop.copyAnswering(answer);
-            copy.importFile(form, export, zone, zone);
-            return copy;
+        void importInto(ImportedSales shop, List<Line> export) throws IOException {
+            shop.importFile(form, export, zone, zone);
         }
 
         List<String> describe(List<Line> lines) {
@@ -77,65 +65,32 @@ class ImportOrderProperties {
     }
 
     @Property(tries = 40, seed = "1")
-    void noLineIsLeftOutForAnotherDayWithoutAnAnswer(@ForAll Random random) throws IOException {
+    void noLineIsLeftOutForAnotherDay(@ForAll Random random) throws IOException {
         Week week = Week.draw(random);
         ImportedSales shop = new ImportedSales();
-        Set<List<Line>> answeredRecorded = new HashSet<>();
-        // The known defect of DeviceDayTest.wrongAnswerCanDoubleALaterSale.
-        List<String> recordedByWrongAnswers = new ArrayList<>();
         for (List<Line> export : drawExports(week, random)) {
             List<String> expected = subtract(week.describe(export), describe(shop));
+            Statistics.label("the export overlaps, and has new sales")
+                    .collect(!expected.isEmpty() && expected.size() < export.size());
             expected.addAll(describe(shop));
 
-            ImportedSales answered = week.importIntoCopy(shop, export, OtherDays.NEW);
-            ImportedSales unanswered = week.importIntoCopy(shop, export, OtherDays.UNANSWERED);
+            week.importInto(shop, export);
 
-            assertThat(describe(answered)).containsExactlyInAnyOrderElementsOf(expected);
-            OtherDays.Question question = unanswered.question;
-            if (question != null) {
-                Statistics.collect(Outcome.ASKS);
-                assertThat(week.describe(export).get(question.line() - 2))
-                        .isEqualTo(question.date() + " " + question.amount());
-                assertThat(describe(shop)).contains(question.saleDate() + " " + question.amount());
-                assertThat(question.saleDate()).isNotEqualTo(question.date());
-                ImportedSales guessed = week.importIntoCopy(shop, export, OtherDays.RECORDED);
-                assertThat(guessed.sales).hasSize(expected.size() - question.lines());
-                if (random.nextBoolean()) {
-                    answeredRecorded.add(export);
-                    recordedByWrongAnswers.addAll(subtract(describe(guessed), expected));
-                    answered = guessed;
-                }
-            } else if (unanswered.sales.equals(answered.sales)) {
-                Statistics.collect(Outcome.AS_WITH_NEW);
-            } else {
-                Statistics.collect(Outcome.KEEPS_EARLIER_RESULT);
-                assertThat(answeredRecorded).contains(export);
-                assertThat(unanswered.sales).isEqualTo(shop.sales);
-            }
-            shop = answered;
+            assertThat(describe(shop)).containsExactlyInAnyOrderElementsOf(expected);
         }
-        List<String> recorded = describe(week.importIntoCopy(shop, week.sales(), OtherDays.NEW));
-        assertThat(subtract(week.describe(week.sales()), recorded)).isEmpty();
-        List<String> doubled = subtract(recorded, week.describe(week.sales()));
-        assertThat(subtract(doubled, recordedByWrongAnswers)).isEmpty();
-        Statistics.label("a wrong answer has doubled a sale")
-                .collect(!doubled.isEmpty())
-                .coverage(weeks -> weeks.check(true).percentage(share -> share <= 10));
-        Statistics.coverage(checker -> {
-            checker.check(Outcome.ASKS).count(count -> count >= 10);
-            checker.check(Outcome.KEEPS_EARLIER_RESULT).percentage(share -> share > 0 && share < 5);
-        });
+        assertThat(describe(shop)).containsExactlyInAnyOrderElementsOf(week.describe(week.sales()));
+        Statistics.label("the export overlaps, and has new sales")
+                .coverage(exports -> exports.check(true).count(count -> count >= 10));
     }
 
     @Property(tries = 30, seed = "1")
-    void dailyAndOverlappingExportsInTheirOrderAskNothing(@ForAll Random random) throws IOException {
+    void dailyAndOverlappingExportsInTheirOrderRecordEachSaleOnce(@ForAll Random random) throws IOException {
         Week week = Week.draw(random);
         int length = SALES_PER_DAY * (1 + random.nextInt(3));
         ImportedSales shop = new ImportedSales();
         for (int end = SALES_PER_DAY; end <= week.sales().size(); end += SALES_PER_DAY) {
-            shop = week.importIntoCopy(
-                    shop, week.sales().subList(Math.max(0, end - length), end), OtherDays.UNANSWERED);
-            assertThat(shop.question).isNull();
+            week.importInto(shop, week.sales().subList(Math.max(0, end - length), end));
+
             assertThat(shop.sales).hasSize(end);
         }
     }

@@ -11,10 +11,13 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -24,24 +27,11 @@ import java.util.stream.Stream;
 /** The sales of one store in memory, into which tests import files with times in UTC. */
 final class ImportedSales implements RecordedSales<RuntimeException> {
     final Map<String, Recorded> sales = new LinkedHashMap<>();
-    final Map<UUID, String> imports = new HashMap<>();
-
-    /** The answer for the next imports. */
-    OtherDays otherDays = OtherDays.UNANSWERED;
-
-    /** The question that has stopped the last import, or null. */
-    OtherDays.Question question;
+    private final Map<UUID, List<String>> imports = new HashMap<>();
+    private final Set<UUID> voidedImports = new HashSet<>();
 
     /** How many lines with an unrecorded id of their own the last import says that it leaves out. */
     int newIdCount;
-
-    ImportedSales copyAnswering(OtherDays answer) {
-        ImportedSales copy = new ImportedSales();
-        copy.sales.putAll(sales);
-        copy.imports.putAll(imports);
-        copy.otherDays = answer;
-        return copy;
-    }
 
     @Override
     public boolean hasSale(String id) {
@@ -49,13 +39,27 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
     }
 
     @Override
-    public Optional<String> findImportedFileName(UUID id) {
-        return Optional.ofNullable(imports.get(id));
+    public Optional<Import> findImport(UUID id) {
+        return Optional.ofNullable(imports.get(id))
+                .map(ids -> ids.stream()
+                        .map(sales::get)
+                        .filter(Objects::nonNull)
+                        .map(sale ->
+                                new StoreDays(sale.store(), LocalDate.parse(sale.date()), LocalDate.parse(sale.date())))
+                        .toList())
+                .map(days -> new Import("file", voidedImports.contains(id), true, days));
+    }
+
+    void voidImports() {
+        voidedImports.addAll(imports.keySet());
+        sales.replaceAll(
+                (id, sale) -> new Recorded(id, sale.date(), sale.store(), "", sale.amount(), State.VOIDED, Set.of()));
     }
 
     @Override
     public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
         sales.values().stream()
+                .filter(sale -> sale.store().equals(store))
                 .filter(sale -> !LocalDate.parse(sale.date()).isBefore(from)
                         && !LocalDate.parse(sale.date()).isAfter(to))
                 .forEach(each);
@@ -125,40 +129,46 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
         return "<c t='inlineStr'><is><t>" + text + "</t></is></c>";
     }
 
-    /** Records the new sales of a file, as {@code --again} does, and returns the keys of its notes. */
-    List<String> importFile(Form form, List<Line> lines, ZoneId zone, ZoneId device) throws IOException {
-        Upload upload = Upload.check(
+    /** Records the new sales of a file, as {@code --again} does, and returns what the import has found. */
+    DuplicateFinder importFile(Form form, List<Line> lines, ZoneId zone, ZoneId device) throws IOException {
+        DuplicateFinder finder = importFile(Upload.check(
                 write(form, lines),
-                new ImportOptions(null, null, null, "centro", null, zone, device, Map.of(), ImportAnswers.NONE));
-        DuplicateFinder finder = upload.summary().duplicateFinder();
-        finder.answerOtherDays(otherDays);
-        finder.compareWithRecordedSales(
-                this, upload.file(), "file", upload.summary().totalsByStore(), true);
-        question = finder.findQuestion().orElse(null);
-        if (question != null) {
-            return List.of();
-        }
-        int before = sales.size();
-        List<SaleRow> rows = upload.rows();
-        newIdCount = finder.similarLines().newIdCount();
-        for (SaleRow row : rows) {
-            finder.selectSaleToRecord(row, false).ifPresent(sent -> {
-                Recorded sale = new Recorded(sent.id(), sent.date(), sent.store(), "", sent.amount(), false, Set.of());
-                assertThat(sales.computeIfAbsent(sent.id(), id -> sale)).isEqualTo(sale);
-            });
-        }
-        imports.put(upload.file().importId(), "file");
+                new ImportOptions(null, null, null, "centro", null, zone, device, Map.of(), ImportAnswers.NONE)));
         assertThat(finder.changedCount()).isZero();
         assertThat(lines)
                 .filteredOn(line -> !line.id().isEmpty() && !sales.containsKey(line.id()))
                 .as("the lines whose own ids are still not recorded")
                 .hasSize(newIdCount);
-        assertThat(sales).hasSize(before + lines.size() - finder.sameCount() - finder.similarCount());
+        return finder;
+    }
 
-        return upload.summary().notes().stream().map(FileSummary.Note::word).toList();
+    DuplicateFinder importFile(Upload upload) throws IOException {
+        DuplicateFinder finder = upload.summary().duplicateFinder();
+        finder.compareWithRecordedSales(
+                this, upload.file(), "file", upload.summary().totalsByStore(), true);
+        int before = sales.size();
+        newIdCount = finder.similarLines().newIdCount();
+        List<String> own = imports.computeIfAbsent(finder.importId(), id -> new ArrayList<>());
+        for (SaleRow row : upload.rows()) {
+            finder.selectSaleToRecord(row, false).ifPresent(sent -> {
+                Recorded sale =
+                        new Recorded(sent.id(), sent.date(), sent.store(), "", sent.amount(), State.VALID, Set.of());
+                Recorded earlier = sales.putIfAbsent(sent.id(), sale);
+                if (earlier == null) {
+                    own.add(sent.id());
+                } else {
+                    assertThat(earlier).isEqualTo(sale);
+                }
+            });
+        }
+        assertThat(sales).hasSize(before + finder.totalsToRecord(false).count());
+        return finder;
     }
 
     List<String> dates() {
-        return sales.values().stream().map(Recorded::date).toList();
+        return sales.values().stream()
+                .filter(sale -> sale.state() == State.VALID)
+                .map(Recorded::date)
+                .toList();
     }
 }

@@ -94,14 +94,14 @@ class LargeFileIT {
         }
 
         @Override
-        public Optional<String> findImportedFileName(UUID id) {
+        public Optional<Import> findImport(UUID id) {
             return Optional.empty();
         }
 
         @Override
         public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
             for (int i = 0; i < count; i++) {
-                each.accept(new Recorded(idOf(i), dayOf(i).toString(), store, "", amountOf(i), false, Set.of()));
+                each.accept(new Recorded(idOf(i), dayOf(i).toString(), store, "", amountOf(i), State.VALID, Set.of()));
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.regente.sales.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sales.file.id.SuccessorId;
 import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.table.ImportAnswers;
@@ -78,14 +79,20 @@ class ReleasedIdsTest {
         }
 
         @Override
-        public Optional<String> findImportedFileName(UUID asked) {
-            return asked.equals(id) ? Optional.of("a.csv") : Optional.empty();
+        public Optional<Import> findImport(UUID asked) {
+            return asked.equals(id) ? Optional.of(new Import("a.csv", voided, true, List.of())) : Optional.empty();
         }
 
         @Override
         public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
-            rows.forEach(row ->
-                    each.accept(new Recorded(row.id(), row.date(), row.store(), "1", row.amount(), voided, Set.of())));
+            rows.forEach(row -> each.accept(new Recorded(
+                    row.id(),
+                    row.date(),
+                    row.store(),
+                    "1",
+                    row.amount(),
+                    voided ? State.VOIDED : State.VALID,
+                    Set.of())));
         }
     }
 
@@ -127,8 +134,15 @@ class ReleasedIdsTest {
 
         assertThat(rows).extracting(SaleRow::amount).containsExactly("100.00", "200.00");
         assertThat(rows).noneMatch(row -> SalesFile.isGeneratedId(row.id()));
-        assertThat(again.summary().duplicateFinder().chooseImportId(again.file()))
+        assertThat(again.summary().duplicateFinder().importId())
                 .isNotEqualTo(wrong.file().importId());
+    }
+
+    /** Release 0.15 stores these ids, and finds a file that was recorded again by them. */
+    @Test
+    void successorsKeepTheirForm() {
+        assertThat(SuccessorId.ofLine("701", 2)).isEqualTo("again-2-e16d548fdf4684f6");
+        assertThat(SuccessorId.ofImport("a")).hasToString("1e8b4b90-866f-3fea-ac25-21068618de06");
     }
 
     /** The page of release 0.3 renamed columns, and so did users in their files. That gave other ids. */

@@ -188,47 +188,61 @@ class ImportRoutesIT {
     }
 
     @Test
-    void timeInUtcGetsTheDayOfTheServersAndANoteOnTheDayOfTheDevice() {
+    void timeInUtcGetsTheDayOfTheServersAndItsIdCountsOnTheDayOfTheDevice() {
         String file = "store,Created (UTC),Amount/martins-2,2026-01-01 01:30:00,90.00/";
         assertThat(server.get("/api/session", seller).json().path("zone").asText())
                 .isEqualTo("America/Sao_Paulo");
         record(preview(seller, "&zone=UTC", file), seller);
 
-        JsonNode longer = preview(seller, "&deviceZone=UTC", file + "martins-2,2026-01-01 01:40:00,7.00/");
+        JsonNode again = preview(seller, "&deviceZone=UTC", file);
 
-        assertThat(longer.path("batches").findValuesAsText("date")).containsExactly("2025-12-31");
-        assertThat(longer.path("notes").findValuesAsText("note")).contains("other-day-left-out");
+        assertThat(again.path("from").asText()).isEqualTo("2025-12-31");
+        assertThat(again.path("same").asInt()).isEqualTo(1);
+        assertThat(again.path("batches")).isEmpty();
     }
 
     @Test
-    void answerNewBringsBackTheEveningThatWasLeftOutForTheNextDay() {
+    void eveningThatResemblesTheNextDayIsRecordedWhateverAnOldPageSends() {
         String headings = "store,Created (UTC),Amount/";
         String evening = headings + "martins-2,2025-11-14 00:20,20.00/martins-2,2025-11-14 00:50,35.00/";
         record(preview(seller, "", headings + "martins-2,2025-11-14 15:00,20.00/"), seller);
 
-        JsonNode asked = preview(seller, "", evening);
-
-        assertThat(asked.path("otherDays"))
-                .map(JsonNode::asText)
-                .containsExactly(
-                        "1", "2", "martins-2,2025-11-14 00:20,20.00", "martins-2", "20.00", "2025-11-13", "2025-11-14");
-        assertThat(preview(seller, "&otherDays=recorded", evening).path("batches"))
-                .isEqualTo(asked.path("batches"));
-        for (String answer :
-                List.of("&otherDays=new", "&otherDays=recorded", "&alike=true", "&answers=%5B%22guess%22%5D")) {
-            assertThat(preview(seller, answer, evening).has("otherDays"))
-                    .as(answer)
-                    .isFalse();
+        for (String answer : List.of("", "&otherDays=new", "&otherDays=recorded")) {
+            assertThat(preview(seller, answer, evening).path("batches").findValuesAsText("amount"))
+                    .containsExactly("20.00", "35.00");
         }
-        assertThat(server.post(PREVIEW + "&otherDays=old", seller, "x").status())
-                .isEqualTo(400);
+    }
 
-        record(asked, seller);
-        assertThat(preview(seller, "", evening).path("batches")).isEmpty();
-        JsonNode rest = preview(seller, "&otherDays=new", evening);
-        assertThat(rest.path("batches").findValuesAsText("amount")).containsExactly("20.00");
-        record(rest, seller);
-        assertThat(preview(seller, "&otherDays=new", evening).path("batches")).isEmpty();
+    @Test
+    void fileOfTheWrongStoreIsRefusedUntilItsImportIsVoided() {
+        String file = "data;valor/2025-10-03;50,00/2025-10-04;20,00";
+        JsonNode wrong = preview(seller, "&store=martins-1", file);
+        record(wrong, seller);
+        String change = "/api/imports/" + wrong.path("import").asText();
+
+        assertThat(preview(seller, "&store=martins-2", file)
+                        .at("/unusable/reason")
+                        .asText())
+                .isEqualTo("file-recorded-elsewhere");
+        assertThat(postAsOldPage("&store=martins-2", file).json().path("detail").asText())
+                .contains("reload this page");
+
+        server.post(change + "/void", manager, "{\"reason\":\"x\"}");
+        JsonNode right = preview(seller, "&store=martins-2", file);
+        record(right, seller);
+
+        assertThat(right.path("leftTotal").asText()).isEqualTo("70.00");
+        assertThat(preview(seller, "&store=martins-2", file).path("left").asInt())
+                .isZero();
+        assertThat(server.post(change + "/restore", manager, "{\"reason\":\"x\"}")
+                        .json()
+                        .path("reason")
+                        .asText())
+                .isEqualTo("recorded-again");
+    }
+
+    private static HttpFixture.Answer postAsOldPage(String parameters, String file) {
+        return server.post(PREVIEW + "&deviceZone=UTC" + parameters, seller, file.replace('/', '\n'));
     }
 
     @Test

@@ -37,6 +37,7 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
     private int rejectedCount;
     private int recorded;
     private int repeated;
+    private int unsent;
 
     /**
      * Creates an importer for one file.
@@ -73,7 +74,7 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
     public void onSale(SaleRow row) throws SalesException {
         Optional<SaleRow> one = duplicates.selectSaleToRecord(row, includeSimilar);
         if (one.isEmpty()) {
-            repeated++;
+            unsent++;
             progress.accept(1);
             return;
         }
@@ -170,7 +171,7 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
                             ? new BadLine(
                                     row.line(),
                                     "recorded-otherwise",
-                                    "an earlier import recorded this line with different values, such as another date",
+                                    "an earlier import recorded this line with different values, such as another seller; ask a manager to import the file",
                                     row.text())
                             : new BadLine(row.line(), fault.reason(), fault.detail(), row.text());
                 })
@@ -187,7 +188,12 @@ public final class BatchImporter implements SaleVisitor<SalesException> {
      * sales that were left out because a recorded sale has the same date, store, seller and amount.
      */
     public int alreadyRecordedCount() {
-        return repeated;
+        return repeated + unsent - stayVoidedCount();
+    }
+
+    /** Returns the number of lines that were left out because their sales were voided by themselves. */
+    public int stayVoidedCount() {
+        return includeSimilar ? 0 : Math.min(unsent, duplicates.voidedAloneCount());
     }
 
     /**

@@ -28,9 +28,25 @@ public record RemoteRecordedSales(SalesClient client, IntConsumer progress) impl
     }
 
     @Override
-    public Optional<String> findImportedFileName(UUID id) throws SalesException {
-        return client.findResource("/api/imports/" + id)
-                .map(found -> TextSanitizer.sanitize(found.path("file").asText("")));
+    public Optional<Import> findImport(UUID id) throws SalesException {
+        return client.findResource("/api/imports/" + id).map(RemoteRecordedSales::parseImport);
+    }
+
+    private static Import parseImport(JsonNode found) {
+        if (found.isEmpty()) {
+            return Import.HIDDEN;
+        }
+        return new Import(
+                TextSanitizer.sanitize(found.path("file").asText("")),
+                found.path("voided").asBoolean(),
+                true,
+                found.path("stores")
+                        .valueStream()
+                        .map(store -> new StoreDays(
+                                store.path("id").asText(),
+                                LocalDate.parse(store.path("from").asText()),
+                                LocalDate.parse(store.path("to").asText())))
+                        .toList());
     }
 
     @Override
@@ -51,7 +67,9 @@ public record RemoteRecordedSales(SalesClient client, IntConsumer progress) impl
                 sale.path("store").asText(),
                 sale.path("seller").asText(),
                 sale.path("amount").asText(),
-                sale.path("voided").asBoolean(),
+                !sale.path("voided").asBoolean()
+                        ? State.VALID
+                        : sale.at("/void/alone").asBoolean() ? State.VOIDED_ALONE : State.VOIDED,
                 Stream.of(SaleField.PRODUCT, SaleField.PAYMENT, SaleField.CUSTOMER)
                         .filter(field -> !sale.path(field.name().toLowerCase(Locale.ROOT))
                                 .asText("")

@@ -89,17 +89,12 @@ public final class SalesException extends Exception {
          */
         LOOKS_RECORDED,
         /**
-         * Lines look like sales of another day, so that nothing was recorded. Arguments: the number of such lines, the
-         * first of them.
-         */
-        OTHER_DAY,
-        /** Lines would be left out for sales of another day, so that nothing was recorded without the user's answer. */
-        OTHER_DAYS_UNANSWERED,
-        /**
          * A file has sales that were voided earlier, so that nothing was recorded. Arguments: their number, the number
          * of other lines.
          */
         TAKEN_BACK,
+        /** Like {@link #TAKEN_BACK}, for sales that were voided by themselves and not with their import. */
+        VOIDED_ALONE,
         /** An import stopped early. Arguments: the number of recorded sales, the reason. */
         IMPORT_STOPPED,
         /** An import with {@code --by-id} could not merge some lines. Arguments: their number. */

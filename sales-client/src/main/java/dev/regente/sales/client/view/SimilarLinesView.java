@@ -42,15 +42,6 @@ public record SimilarLinesView(LocalizedMessages texts, DuplicateFinder duplicat
                 "import.new-ids", duplicates.similarLines().newIdCount(), canRepeatWithAll(recordsSales) ? 0 : 1);
     }
 
-    /** Formats the warning about the lines that {@code --all} does not record. */
-    public String formatVoidedIdsWarning() {
-        String step = idColumn == null
-                ? texts.formatMessage("import.voided-ids.note")
-                : texts.formatMessage("import.voided-ids.ignore", idColumn);
-        return texts.formatMessage(
-                "import.voided-ids", duplicates.similarLines().voidedIdCount(), step);
-    }
-
     /**
      * Formats how to undo the choice after an import.
      *
@@ -64,10 +55,9 @@ public record SimilarLinesView(LocalizedMessages texts, DuplicateFinder duplicat
         if (importId != null) {
             redo = texts.formatMessage("import.redo.void", importId, redo);
         }
-        int voided = duplicates.similarLines().voidedIdCount();
         String key;
-        if (all && voided < duplicates.similarCount()) {
-            key = voided == 0 ? "import.undo.recorded" : "import.undo.partly-recorded";
+        if (all) {
+            key = "import.undo.recorded";
         } else {
             key = canRepeatWithAll(importId != null) ? "import.undo.left-out" : "import.undo.left-out.redo";
         }
@@ -77,12 +67,11 @@ public record SimilarLinesView(LocalizedMessages texts, DuplicateFinder duplicat
     }
 
     /**
-     * Returns whether {@code --all} then adds exactly the left-out lines. After a void, the file's ids no longer name its
-     * sales. And until the servers know an import of the file, {@code --all} ignores ids that are used, and records every line.
+     * Returns whether {@code --all} then adds exactly the left-out lines. It would also bring back sales that were voided by
+     * themselves. And until the servers know an import of the file, it ignores ids that are used, and records every line.
      */
     private boolean canRepeatWithAll(boolean recordsSales) {
-        return duplicates.voidedCount() + duplicates.similarLines().voidedIdCount() == 0
-                && (recordsSales || !duplicates.hasUsedIds());
+        return duplicates.voidedAloneCount() == 0 && (recordsSales || !duplicates.hasUsedIds());
     }
 
     private List<String> ask(String answers) {

@@ -19,7 +19,7 @@ public final class HashedTextList {
 
     /**
      * Returns the 64-bit FNV-1a hash of a text, with a final mixing step. Among a million texts, the probability of a
-     * collision is about one in ten million.
+     * collision is about one in ten million. Stored ids contain this hash, so it must never change.
      */
     public static long hash(String text) {
         long hash = 0xcbf29ce484222325L;
@@ -60,7 +60,11 @@ public final class HashedTextList {
 
     /** Returns the index of the first occurrence of {@code text}, or -1 if the list does not contain it. */
     public int indexOf(String text) {
-        long wanted = hash(text);
+        return indexOfHash(hash(text));
+    }
+
+    /** Like {@link #indexOf}, for the {@link #hash} of a text. */
+    public int indexOfHash(long wanted) {
         int bucket = bucketOf(wanted);
         int index = lowerBound(bucket, wanted);
         return index < sizes[bucket] && buckets[bucket][index] == wanted ? starts[bucket] + index : -1;

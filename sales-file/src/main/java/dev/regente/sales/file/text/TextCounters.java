@@ -47,10 +47,4 @@ public final class TextCounters {
         }
         return count > 0;
     }
-
-    public TextCounters copy() {
-        TextCounters copy = new TextCounters(texts);
-        copy.marked.or(marked);
-        return copy;
-    }
 }

@@ -14,6 +14,7 @@ import dev.regente.sales.http.exchange.Reply;
 import dev.regente.sales.http.exchange.ResponseJson;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -58,8 +59,14 @@ public final class ListRoutes {
             List<SalesView.ListedSale> page = view.listSales(restrictToVisible(caller, filter), limit + 1);
             boolean more = page.size() > limit;
             List<SalesView.ListedSale> shown = more ? page.subList(0, limit) : page;
-            ObjectNode answer =
-                    ResponseJson.createObjectWithList("sales", shown, listed -> ResponseJson.fromSale(listed.sale()));
+            Set<String> voidedAlone = view.findVoidedAlone(shown);
+            ObjectNode answer = ResponseJson.createObjectWithList("sales", shown, listed -> {
+                ObjectNode sale = ResponseJson.fromSale(listed.sale());
+                if (voidedAlone.contains(listed.sale().id())) {
+                    sale.withObjectProperty("void").put("alone", true);
+                }
+                return sale;
+            });
             return Reply.ok(answer.put("next", more ? formatCursor(shown.get(limit - 1)) : null));
         });
     }

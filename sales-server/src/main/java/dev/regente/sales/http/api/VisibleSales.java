@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -33,9 +34,18 @@ record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits lim
     }
 
     @Override
-    public Optional<String> findImportedFileName(UUID id) {
+    public Optional<Import> findImport(UUID id) {
         return view.findImport(id.toString())
-                .map(found -> caller.isManager() || found.by().equals(caller.cpf()) ? found.file() : "");
+                .map(found -> caller.isManager() || found.by().equals(caller.cpf())
+                        ? new Import(found.file(), found.voided().isPresent(), true, listDays(found.id()))
+                        : Import.HIDDEN);
+    }
+
+    private List<StoreDays> listDays(String importId) {
+        return view.listImportStores(importId).stream()
+                .map(store -> new StoreDays(
+                        store.id(), store.period().from(), store.period().to()))
+                .toList();
     }
 
     @Override
@@ -47,12 +57,13 @@ record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits lim
         List<SalesView.ListedSale> page = view.listSales(filter, PAGE);
         while (!page.isEmpty()) {
             limits.checkDeadline();
-            page.forEach(listed -> each.accept(toRecorded(listed.sale())));
+            Set<String> voidedAlone = view.findVoidedAlone(page);
+            page.forEach(listed -> each.accept(toRecorded(listed.sale(), voidedAlone)));
             page = page.size() < PAGE ? List.of() : view.listSales(filter.forPageAfter(page.get(PAGE - 1)), PAGE);
         }
     }
 
-    private static Recorded toRecorded(Sale sale) {
+    private static Recorded toRecorded(Sale sale, Set<String> voidedAlone) {
         Map<SaleField, String> texts = new EnumMap<>(Map.of(
                 SaleField.PRODUCT, sale.product(),
                 SaleField.PAYMENT, sale.details().payment(),
@@ -64,7 +75,9 @@ record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits lim
                 sale.store(),
                 sale.seller().digits(),
                 Cents.format(sale.cents()),
-                sale.voided().isPresent(),
+                sale.voided().isEmpty()
+                        ? State.VALID
+                        : voidedAlone.contains(sale.id()) ? State.VOIDED_ALONE : State.VOIDED,
                 texts.keySet());
     }
 }
