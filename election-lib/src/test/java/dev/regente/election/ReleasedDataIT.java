@@ -232,7 +232,10 @@ class ReleasedDataIT {
         "0.12, restored, 1",
         "0.13, three, 1",
         "0.13, named, 1",
-        "0.13, restored, 1"
+        "0.13, restored, 1",
+        "0.14, three, 1",
+        "0.14, named, 1",
+        "0.14, restored, 1"
     })
     void storedVotersAreRead(String release, String story, long lastToken) throws Exception {
         unpack(release);
@@ -275,7 +278,7 @@ class ReleasedDataIT {
 
     /** Three voters were stopped, and node 1 was forced to go on alone. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"})
     void forcedDirectoryLeadsAlone(String release) throws Exception {
         unpack(release);
         Election forced = startOrders("forced", 1, LoopbackPorts.peers(3));

@@ -183,7 +183,7 @@ class ReleasedDataIT {
 
     /** One node of three had recorded 10 sales beside the 9 samples, was killed, and was forced to go on alone. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"})
     void forcedNodeServesAlone(String release) throws Exception {
         unpack(release);
         try (SalesNode node = start("forced", 1, FreePorts.peers(3))) {
@@ -194,7 +194,7 @@ class ReleasedDataIT {
 
     /** Three nodes were restored with 19 sales. Nodes 2 and 3 have recorded 5 more, and node 1 has never run. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"})
     void restoredClusterContinuesAndTakesItsLateNode(String release) throws Exception {
         unpack(release);
         try (TestCluster cluster = new TestCluster(
@@ -212,7 +212,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"})
     void backupIsRestoredWithItsSales(String release) throws Exception {
         unpack(release);
         String[] restore = {"restore", "--from", dir + "/backup.db", "--data", dir + "/new", "--id", "1"};
