@@ -28,7 +28,7 @@ final class PeerSettings {
 
     /**
      * Returns the map itself if equal code gives it the same order in every JVM, and otherwise a sorted copy. A hash
-     * table of numbers has such an order, and must keep it, because nodes of release 0.6 compare the order.
+     * table of numbers has such an order, and must keep it, because nodes that elect with Ring compare the order.
      */
     static Map<Integer, String> withStableOrder(Map<Integer, String> addresses) {
         Spliterator<Integer> keys = addresses.keySet().spliterator();

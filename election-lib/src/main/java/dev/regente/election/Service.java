@@ -33,8 +33,7 @@ public record Service(String address, Map<String, String> labels) {
     }
 
     /**
-     * Returns the address and labels as the text that is sent to other nodes. Nodes with older versions of the library
-     * ignore this text.
+     * Returns the address and labels as the text that is sent to other nodes.
      */
     String encodeForPeers() {
         return encodeForPeers(address, labels);

@@ -168,11 +168,6 @@ public abstract class ElectionContract {
         return JdbcRegister.of(database.source()).withInterval(Duration.ofMillis(50));
     }
 
-    /** Lists a candidate as release 0.3 does, with a negative identity. It gives no sign of life. */
-    private void listRelease03(Duration lease) throws Exception {
-        Generation.registerCandidate(builder().lease(lease).build().config(), -77);
-    }
-
     @Test
     void candidateWithOtherSettingsFollowsUntilTheOthersHaveStopped() throws Exception {
         JdbcRegister register = JdbcRegister.of(database.source());
@@ -211,32 +206,14 @@ public abstract class ElectionContract {
         assertThat(oldStillLeads).containsOnly(false);
     }
 
-    /** Release 0.3 would wait for its own lease, not for that of this instance. */
     @Test
-    void otherLeaseWaitsOnlyBesideRelease03() throws Exception {
-        listRelease03(Duration.ofSeconds(3));
-        try (Election same = start(builder())) {
-            awaitState(same, Election::isLeader);
-            assertThat(database.count("SELECT COUNT(DISTINCT settings) FROM regente_candidates"))
-                    .isEqualTo(1);
-        }
-        Election other = start(builder().lease(Duration.ofSeconds(9)));
-        assertThat(other.explain().toString()).contains("n1", "lease 3000 ms", "lease 9000 ms");
-        // it has found the row free, and tried to take it
-        int before = database.statements();
-        await(() -> database.statements() > before + 3);
-        assertThat(other.isLeader()).isFalse();
-        database.execute("DELETE FROM regente_candidates");
-        awaitState(other, Election::isLeader);
-    }
-
-    @Test
-    void killedCandidateOfRelease03StaysListedForItsLease() throws Exception {
-        listRelease03(Duration.ofSeconds(1));
-        long began = System.nanoTime();
+    void candidateThatRelease03LeftInTheTableIsRemoved() throws Exception {
+        // That release wrote negative identities.
+        Generation.registerCandidate(
+                builder().lease(Duration.ofSeconds(1)).build().config(), -77);
         Election next = start(builder().register(quick()));
         awaitState(next, Election::isLeader);
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofSeconds(1));
+        await(() -> database.count("SELECT COUNT(*) FROM regente_candidates") == 1);
     }
 
     @Test

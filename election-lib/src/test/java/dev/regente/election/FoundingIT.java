@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.members.StoppedNode;
 import dev.regente.election.observe.Health;
 import dev.regente.election.runtime.CapturedLog;
+import dev.regente.election.runtime.FoundingHost;
 import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.support.ReleasedLibraries;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -34,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the rules for founding a cluster over real sockets and disks, also beside nodes of release 0.6. */
+/** Tests the rules for founding a cluster over real sockets and disks, also beside nodes of the previous release. */
 class FoundingIT {
     @TempDir
     Path directory;
@@ -86,8 +88,12 @@ class FoundingIT {
     }
 
     private void startReleased(int id, String peers) throws Exception {
+        startReleased(ReleasedLibraries.OF_CHECKOUT.findPreviousVersion(), id, peers);
+    }
+
+    private void startReleased(String version, int id, String peers) throws Exception {
         running.put(id, (AutoCloseable) ReleasedLibraries.OF_CHECKOUT
-                .load("0.6.0", ReleasedMember.class)
+                .load(version, ReleasedMember.class)
                 .getConstructor(int.class, String.class, Path.class)
                 .newInstance(id, peers, data(id)));
     }
@@ -576,7 +582,7 @@ class FoundingIT {
         Path key = directory.resolve("key");
         new SharedKeyFile(key).create();
         Object old = ReleasedLibraries.OF_CHECKOUT
-                .load("0.6.0", ReleasedNode.class)
+                .loadPrevious(ReleasedNode.class)
                 .getConstructor(int.class, String.class, Path.class, Path.class)
                 .newInstance(3, peers(3), data(3), key);
         running.put(3, (AutoCloseable) old);
@@ -590,7 +596,7 @@ class FoundingIT {
             running.put(id, many);
             elections.put(id, many.election("duty").open());
         }
-        elections.values().forEach(node -> awaitNotReady(node, "runs with other settings (node 3)"));
+        elections.values().forEach(node -> awaitNotReady(node, "voters 3"));
     }
 
     @Test
@@ -606,11 +612,20 @@ class FoundingIT {
         }
     }
 
+    /** Nodes 1 and 2 cannot learn that node 3 leads alone, and are a majority of their own voters. */
     @Test
-    void releasedDirectoryGrowsAtAFullStopWithoutReusingItsToken() throws Exception {
-        startReleased(1, peers(1));
+    void newNodesFoundNoClusterBesideANodeThatSendsNoReport() throws Exception {
+        startReleased("0.6.0", 3, peers(3));
         awaitReleasedVoters();
-        stop(1);
+        try (CapturedLog log = new CapturedLog(FoundingHost.class, "LOG")) {
+            start(1, peers(1, 2, 3));
+            start(2, peers(1, 2, 3));
+            await(() -> log.has("n1: n3 runs release 0.6") && log.has("n2: n3 runs release 0.6"));
+        }
+        Thread.sleep(3_000); // longer than a node looks for a silent voter
+        assertThat(tokens).isEmpty();
+
+        stopAll();
         for (int id = 1; id <= 3; id++) {
             start(id, peers(1, 2, 3));
         }

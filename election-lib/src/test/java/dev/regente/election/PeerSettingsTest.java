@@ -33,7 +33,7 @@ class PeerSettingsTest {
     }
 
     @Test
-    void otherMapsKeepTheOrderThatEarlierReleasesCompare() {
+    void otherMapsKeepTheOrderThatRingCompares() {
         for (Map<Integer, String> peers : List.of(fill(new LinkedHashMap<>()), fill(new HashMap<>()))) {
             assertThat(orderOf(peers)).containsExactlyElementsOf(peers.keySet());
             assertThat(orderOf(Collections.unmodifiableMap(peers))).containsExactlyElementsOf(peers.keySet());

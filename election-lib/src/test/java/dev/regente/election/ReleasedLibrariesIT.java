@@ -1,11 +1,12 @@
 package dev.regente.election;
 
-import static dev.regente.election.ReleasedLibraries.run;
+import static dev.regente.support.ReleasedLibraries.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.support.Concurrently;
 import dev.regente.support.Programs;
+import dev.regente.support.ReleasedLibraries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

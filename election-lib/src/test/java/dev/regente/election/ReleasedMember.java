@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** A node that uses only the API of release 0.3, so that a class loader can give it that library. */
+/** A node that is used through JDK types only, so that a class loader can give it the library of a release. */
 public final class ReleasedMember implements AutoCloseable, Supplier<String>, BiConsumer<Integer, String> {
     private final Election election;
 

@@ -4,6 +4,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.support.ReleasedLibraries;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes of release 0.3, which keep no history of the members, change the members together with nodes of this build. */
+/** Nodes of the previous release change the members together with nodes of this build. */
 class ReleasedMembersIT {
     @TempDir
     Path directory;
@@ -27,7 +28,7 @@ class ReleasedMembersIT {
     @BeforeEach
     void loadRelease() throws Exception {
         addresses = LoopbackPorts.peers(4).replaceAll("\\d=", "").split(",");
-        releasedMember = ReleasedLibraries.OF_CHECKOUT.load("0.3.0", ReleasedMember.class);
+        releasedMember = ReleasedLibraries.OF_CHECKOUT.loadPrevious(ReleasedMember.class);
     }
 
     @AfterEach

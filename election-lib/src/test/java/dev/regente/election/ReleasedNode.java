@@ -24,7 +24,7 @@ public final class ReleasedNode implements IntSupplier, IntConsumer, AutoCloseab
                 .timeout(Duration.ofSeconds(1))
                 .lease(Duration.ofSeconds(1));
         if (key == null) {
-            advertise(builder, "https://n" + id);
+            builder.advertise("https://n" + id);
             election = builder.algorithm(Algorithm.RING).build();
             election.start();
             end = election::close;
@@ -33,18 +33,6 @@ public final class ReleasedNode implements IntSupplier, IntConsumer, AutoCloseab
             many.start();
             end = many::close;
             election = many.election("duty").open();
-        }
-    }
-
-    /** Advertises an address if this version of the library can; older nodes must accept that. */
-    private static void advertise(ElectionBuilder builder, String address) {
-        try {
-            ElectionBuilder.class.getMethod("advertise", String.class).invoke(builder, address);
-        } catch (NoSuchMethodException e) {
-            // the released one
-            return;
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
         }
     }
 

@@ -4,23 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.security.SharedKeyFile;
 import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.support.ReleasedLibraries;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Node 2 runs this build, and each other node an earlier release of the library. Each of them leads in turn. */
-@Timeout(value = 30, unit = TimeUnit.MINUTES) // with an empty cache, the first test compiles every release
+/** Three nodes go from the previous release to this build and back, one at a time. Each leads in every mixture. */
 class ReleasedNodeIT {
-    private static final int THIS_BUILD = 2;
-
     @TempDir
     Path dir;
 
@@ -39,27 +34,36 @@ class ReleasedNodeIT {
     }
 
     private void eachNodeLeadsInTurn(Path key) throws Exception {
-        List<Class<?>> versions = new ArrayList<>();
-        for (String version : ReleasedLibraries.OF_CHECKOUT.listVersions()) {
-            versions.add(ReleasedLibraries.OF_CHECKOUT.load(version, ReleasedNode.class));
-        }
-        versions.add(THIS_BUILD - 1, ReleasedNode.class);
-        assertThat(versions).doesNotHaveDuplicates();
-        String peers = LoopbackPorts.peers(versions.size());
+        Class<?> previous = ReleasedLibraries.OF_CHECKOUT.loadPrevious(ReleasedNode.class);
+        assertThat(previous).isNotEqualTo(ReleasedNode.class);
+        String peers = LoopbackPorts.peers(3);
         try {
-            for (int id = 1; id <= versions.size(); id++) {
-                nodes.put(id, (AutoCloseable) versions.get(id - 1)
-                        .getConstructor(int.class, String.class, Path.class, Path.class)
-                        .newInstance(id, peers, dir.resolve("n" + id), key));
+            for (int id = 1; id <= 3; id++) {
+                start(previous, id, peers, key);
             }
-            for (int id : nodes.keySet()) {
-                lead(id);
-                lead(THIS_BUILD);
+            leadInTurn();
+            for (Class<?> build : List.of(ReleasedNode.class, previous)) {
+                for (int id = 1; id <= 3; id++) {
+                    nodes.remove(id).close();
+                    start(build, id, peers, key);
+                    leadInTurn();
+                }
             }
         } finally {
             for (AutoCloseable node : nodes.values()) {
                 node.close();
             }
+        }
+    }
+
+    private void start(Class<?> build, int id, String peers, Path key) throws Exception {
+        nodes.put(id, (AutoCloseable) build.getConstructor(int.class, String.class, Path.class, Path.class)
+                .newInstance(id, peers, dir.resolve("n" + id), key));
+    }
+
+    private void leadInTurn() throws InterruptedException {
+        for (int id : nodes.keySet()) {
+            lead(id);
         }
     }
 

@@ -45,10 +45,7 @@ public final class RealCluster implements AutoCloseable {
         if (!arguments.contains("--preemption")) {
             arguments.addAll(List.of("--preemption", "after-stable:1s"));
         }
-        // an older build under test may not know the option
-        if (System.getProperty("regente.olderBuild", "").isEmpty()) {
-            arguments.add("--no-rehearsal");
-        }
+        arguments.add("--no-rehearsal");
         servers = new SalesCluster(directory, 3).withServerOptions(id -> arguments);
     }
 
@@ -142,6 +139,12 @@ public final class RealCluster implements AutoCloseable {
     /** The nodes' addresses as the option {@code --servers} takes them. */
     public String servers() {
         return processes().ids().stream().map(this::address).collect(Collectors.joining(","));
+    }
+
+    /** The nodes' election addresses as the option {@code --peers} takes them. */
+    String peers() {
+        List<String> words = servers.buildServerArguments(Path.of(""), 1);
+        return words.get(words.indexOf("--peers") + 1);
     }
 
     public ProcessCluster processes() {

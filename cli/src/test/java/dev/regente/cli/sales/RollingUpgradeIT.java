@@ -8,10 +8,10 @@ import dev.regente.sales.client.model.NodeAddress;
 import dev.regente.sales.client.model.ReportQuery;
 import dev.regente.sales.client.model.Sale;
 import dev.regente.sales.client.model.SalesClient;
-import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import dev.regente.sales.file.SaleBatch;
+import dev.regente.sales.file.model.SaleDetails;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.support.ReleasedLibraries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,36 +22,27 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replaces an older build of the server by this one and then rolls back, one node at a time, while sales continue. The
- * older build is the class path in the system property {@code regente.olderBuild}. Without it, with
- * {@code -Dregente.long=true}, it is this build, packed as jars with another version.
+ * Replaces the previous release of the server by this build and then goes back, one node at a time, while sales
+ * continue. A coordinator of each build also changes the members beside a node of the other.
  */
-@EnabledIf("wanted")
+@Timeout(value = 30, unit = TimeUnit.MINUTES) // with an empty cache, it compiles the release
 class RollingUpgradeIT {
     private static final String JOAO = "12345678901";
+    private static final String ANA = "45678901234";
     private static final String LUCAS = "56789012345";
 
     @TempDir
     private Path directory;
 
-    static boolean wanted() {
-        return Boolean.getBoolean("regente.long") || System.getProperty("regente.olderBuild") != null;
-    }
-
     @Test
     void rollingUpgradeAndRollbackLoseNoSale() throws Exception {
         String newer = System.getProperty("java.class.path");
-        String given = System.getProperty("regente.olderBuild", "");
-        String older = given.isEmpty() ? packAsJars(newer, "0.0.9-older") : given;
-        assertThat(run(older, "--version")).contains(given.isEmpty() ? "0.0.9-older" : "regente");
+        String older = ReleasedLibraries.OF_CHECKOUT.findClassPathOfPreviousServer();
         Map<Integer, String> builds = new ConcurrentHashMap<>();
         try (RealCluster cluster =
                 RealCluster.start(directory.resolve("cluster"), id -> builds.getOrDefault(id, older))) {
@@ -61,8 +52,19 @@ class RollingUpgradeIT {
                 for (int id : List.of(1, 2, 3)) {
                     builds.put(id, build);
                     restart(cluster, id);
-                    int before = seller.recorded.size();
-                    RealCluster.await("sales go on", () -> seller.recorded.size() > before + 5);
+                    seller.awaitMoreSales();
+                    if (id == 1) {
+                        cluster.awaitServing(3);
+                        recordPayment(cluster);
+                        changeMembers(cluster, build, "remove", "1");
+                        seller.awaitMoreSales();
+                        changeMembers(
+                                cluster,
+                                builds.getOrDefault(3, older),
+                                "add",
+                                cluster.peers().split(",", -1)[0]);
+                        seller.awaitMoreSales();
+                    }
                 }
             }
             seller.end();
@@ -77,6 +79,24 @@ class RollingUpgradeIT {
         cluster.processes().awaitEnd(id);
         cluster.processes().start(id);
         RealCluster.await("node " + id + " is back and has what the coordinator has", () -> caughtUp(cluster, id));
+    }
+
+    /** A coordinator of 0.14 accepts the first payment only if every voter has said that it can read one. */
+    private static void recordPayment(RealCluster cluster) throws Exception {
+        SalesClient ana = cluster.client();
+        ana.login(ANA, "demo");
+        SaleDetails details = new SaleDetails(false, null, "pix", null);
+        SaleRow sale = new SaleRow(
+                0, UUID.randomUUID().toString(), "martins-1", "1.00", "2024-03-04", ANA, null, null, "", details);
+        ana.recordBatch(new SaleBatch(List.of(sale)), UUID.randomUUID(), "till.csv");
+    }
+
+    private void changeMembers(RealCluster cluster, String build, String action, String node) throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        List<String> command =
+                new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", build));
+        command.addAll(List.of(Main.class.getName(), "server", action, node, "--peers", cluster.peers()));
+        ReleasedLibraries.run(directory, command.toArray(String[]::new));
     }
 
     private static boolean caughtUp(RealCluster cluster, int id) throws Exception {
@@ -145,56 +165,17 @@ class RollingUpgradeIT {
             }
         }
 
+        void awaitMoreSales() {
+            int before = recorded.size();
+            RealCluster.await("sales go on", () -> recorded.size() > before + 5 || !errors.isEmpty());
+            assertThat(errors).isEmpty();
+        }
+
         void end() throws InterruptedException {
             ended = true;
             join(300_000);
             assertThat(errors).isEmpty();
             assertThat(isAlive()).isFalse();
         }
-    }
-
-    /** Packs the product's own classes as jars with another version. Dependencies stay where they are. */
-    private String packAsJars(String classPath, String version) throws IOException {
-        List<String> entries = new ArrayList<>();
-        Path stamp = directory.resolve("stamp/dev/regente/cli");
-        Files.createDirectories(stamp);
-        Files.writeString(stamp.resolve("version.txt"), version);
-        entries.add(directory.resolve("stamp").toString());
-        int number = 0;
-        for (String entry : classPath.split(File.pathSeparator)) {
-            Path path = Path.of(entry);
-            entries.add(Files.isDirectory(path) ? jar(path, "part-" + number++).toString() : entry);
-        }
-        return String.join(File.pathSeparator, entries);
-    }
-
-    private Path jar(Path classes, String name) throws IOException {
-        Path jar = directory.resolve(name + ".jar");
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
-                Stream<Path> files = Files.walk(classes)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                out.putNextEntry(
-                        new JarEntry(classes.relativize(file).toString().replace(File.separatorChar, '/')));
-                Files.copy(file, out);
-                out.closeEntry();
-            }
-        }
-        return jar;
-    }
-
-    private static String run(String classPath, String argument) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        classPath,
-                        Main.class.getName(),
-                        argument)
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
-        return output;
     }
 }

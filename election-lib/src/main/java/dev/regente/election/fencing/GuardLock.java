@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The three locks that a thread holds while it is inside a {@link FileGuard}. The first, a {@link JvmLock}, excludes
- * other threads of this JVM. The second is on a separate lock file, which is the only file that older releases lock.
+ * other threads of this JVM. The second is on a separate lock file.
  * The third is on the token file (which holds the largest fencing token seen), and still excludes other processes if
  * somebody deletes the lock file.
  *

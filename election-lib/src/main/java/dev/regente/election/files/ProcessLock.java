@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentMap;
 public final class ProcessLock {
     /** The range of bytes to lock. On Windows other processes cannot read locked bytes. */
     public enum Range {
-        /** All bytes, for files that serve only as locks. Older releases lock this range too. */
+        /** All bytes, for files that serve only as locks. */
         ALL(0, Long.MAX_VALUE),
         /** One byte beyond the end of any file, for files with data. */
         BEYOND_DATA(1L << 62, 1);
@@ -33,7 +33,7 @@ public final class ProcessLock {
     private static final Log LOG = Log.of(ProcessLock.class);
 
     /**
-     * Files that other code of this process has locked without a {@link JvmLock}, as older versions of this library do.
+     * Files that other code of this process has locked without a {@link JvmLock}.
      * They stay open, because closing them would end those locks.
      */
     private static final ConcurrentMap<Path, FileChannel> FOREIGN = new ConcurrentHashMap<>();

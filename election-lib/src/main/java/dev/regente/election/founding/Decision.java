@@ -75,7 +75,7 @@ public record Decision(
         return plan.hold() == Plan.Hold.NONE && plan.basis() == Plan.Basis.OWN && !awaitsMembers;
     }
 
-    /** Returns whether this node asks the leader to add it. A leader of release 0.6 would not refuse a removed node. */
+    /** Returns whether this node asks the leader to add it. */
     public boolean asksToJoin(boolean wasRemoved) {
         return edit.join() == Join.INVITED || (edit.join() == Join.UNLESS_REMOVED && !wasRemoved);
     }

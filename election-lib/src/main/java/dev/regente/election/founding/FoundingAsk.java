@@ -48,7 +48,4 @@ public sealed interface FoundingAsk extends Ask {
      * @param hangs whether its machine has accepted the connection, as that of a paused process does
      */
     record NoAnswer(NodeId peer, boolean hangs) implements FoundingAsk {}
-
-    /** A node of an earlier release, whose settings name other voters, has tried to connect. */
-    record GreetedWithOtherVoters(NodeId peer) implements FoundingAsk {}
 }

@@ -18,7 +18,7 @@ public record FoundingRecord(
     public static final FoundingRecord NEW =
             new FoundingRecord(Standing.NEW, Voters.UNKNOWN, Lineage.UNKNOWN, Voters.UNKNOWN, false, 0);
 
-    /** How far the data directory has taken part in a cluster. Release 0.7 can read no other constants. */
+    /** How far the data directory has taken part in a cluster. The names are stored. */
     public enum Standing {
         /** It has seen no cluster. */
         NEW,

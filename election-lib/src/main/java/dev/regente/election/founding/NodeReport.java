@@ -42,7 +42,7 @@ public record NodeReport(
      */
     public record Edit(Set<NodeId> backed, Set<NodeId> agreed, boolean hasGivenUp) {}
 
-    /** Where a node stands. Release 0.7 can read no other constants. */
+    /** Where a node stands. The names are sent to peers. */
     public enum Stage {
         /** Its data directory has taken part in no cluster. */
         NEW,
@@ -51,9 +51,7 @@ public record NodeReport(
         /** It runs with the voters that it has stored. */
         RUNNING,
         /** It is a former member that has given way to another cluster. */
-        STOPPED,
-        /** It runs release 0.6 or earlier, which reports at most its members and its leader. */
-        EARLIER_RELEASE
+        STOPPED
     }
 
     /** Copies the set. */
@@ -61,25 +59,9 @@ public record NodeReport(
         wanted = new TreeSet<>(wanted);
     }
 
-    /** Creates the report for a node of an earlier release. */
-    public static NodeReport ofEarlierRelease(NodeId node, Voters voters, @Nullable NodeId leader) {
-        return new NodeReport(
-                node,
-                Stage.EARLIER_RELEASE,
-                voters,
-                Lineage.UNKNOWN,
-                Lineage.UNKNOWN,
-                leader,
-                false,
-                false,
-                voters.ids(),
-                new Edit(Set.of(), Set.of(), false),
-                0);
-    }
-
     /** Returns whether the node counts as a running cluster. */
     public boolean isRunning() {
-        return stage == Stage.RUNNING || stage == Stage.EARLIER_RELEASE;
+        return stage == Stage.RUNNING;
     }
 
     boolean hasLeader() {

@@ -231,7 +231,6 @@ final class OtherClusters {
         return ours != null
                 && theirs != null
                 && peer.isRunning()
-                && !peer.voters().isUnknown()
                 && !peer.voters().contains(ours)
                 && !own.voters().contains(theirs)
                 && peers.hasReportedWithoutConnection(peer.node());

@@ -66,10 +66,7 @@ final class PeerReports {
             apart.add(report.node());
         }
         absent.remove(report.node());
-        // Only a connection shows whether a node that tells nothing accepts this one, and that may take a moment.
-        if (!report.voters().isUnknown()) {
-            awaited.remove(report.node());
-        }
+        awaited.remove(report.node());
     }
 
     void onNoAnswer(NodeId peer, boolean hangs) {
@@ -200,20 +197,6 @@ final class PeerReports {
         List<NodeReport> all = findAll(matches);
         return all.stream().filter(NodeReport::hasLeader).findFirst().or(() -> all.stream()
                 .findFirst());
-    }
-
-    /** Returns whether a peer that does not tell its voters has accepted those with which this node runs. */
-    boolean isAcceptedByEarlierRelease() {
-        return !findAll(peer -> peer.voters().isUnknown() && isConnected(peer.node()))
-                .isEmpty();
-    }
-
-    /** Returns the peers that neither tell their voters nor accept this node's connections. */
-    Set<NodeId> findRefusing() {
-        Set<NodeId> refusing = new TreeSet<>();
-        findAll(peer -> peer.voters().isUnknown() && !isConnected(peer.node()))
-                .forEach(peer -> refusing.add(peer.node()));
-        return refusing;
     }
 
     private static void saveOrRestore(StateFields state, String name, SortedMap<NodeId, Received> received) {

@@ -29,7 +29,7 @@ public record Plan(Voters voters, Lineage lineage, Basis basis, Hold hold, Set<N
         NONE,
         /** It has not finished looking for a running cluster. */
         LOOKING,
-        /** It has seen a member that it cannot follow: a stopped one, or one of an earlier release that refuses it. */
+        /** It has seen a stopped member, which it cannot follow. */
         REFUSED,
         /** It founds a cluster only with all voters, and some have not answered that they are new. */
         AWAITS_FOUNDERS,

@@ -25,10 +25,10 @@ import java.util.stream.Collectors;
  * lists. Decoding throws {@link IllegalArgumentException} with a message for the operator.
  */
 final class MemberCodec {
-    /** The flag for a forced change. It is the last word of a request, where release 0.3 ignores it. */
+    /** The flag for a forced change. It is the last word of a request. */
     private static final String FORCE = "force";
 
-    /** The flag of a node that asks to be added by itself. Release 0.6 ignores it. */
+    /** The flag of a node that asks to be added by itself. */
     private static final String JOIN = "join";
 
     private MemberCodec() {}

@@ -67,16 +67,6 @@ public record ElectionMessage(long identity, int boot, Body content) {
         return content instanceof Marked marked ? marked.configuration() : Configuration.Id.FIRST;
     }
 
-    /** Returns this message without the history of membership changes, which nodes of release 0.3 do not understand. */
-    public ElectionMessage withoutHistory() {
-        if (!(body() instanceof NewMembers news)) {
-            return this;
-        }
-        Body plain = news.withoutHistory();
-        return new ElectionMessage(
-                identity, boot, content instanceof Marked ? new Marked(configuration(), plain) : plain);
-    }
-
     /**
      * The content of a message. An answer repeats the boot number of the request as {@code toBoot}, so that a node can
      * ignore answers to requests from before its restart.
@@ -148,11 +138,6 @@ public record ElectionMessage(long identity, int boot, Body content) {
      *     not say
      */
     public record NewMembers(Configuration members, long knownDisk) implements Body {
-        /** Returns this message without the fields that release 0.3 does not know. */
-        public NewMembers withoutHistory() {
-            return new NewMembers(members.with(History.NONE), 0);
-        }
-
         @Override
         public String toString() {
             return "NewMembers[members=" + members + "]";

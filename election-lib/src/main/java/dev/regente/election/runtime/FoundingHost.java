@@ -9,11 +9,13 @@ import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.Log;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.AdminRequest;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -21,11 +23,12 @@ import java.util.stream.Collectors;
  * sender's greeting. Used on the event loop only.
  */
 public final class FoundingHost extends KernelHost<NodeReport> implements DecisionApplier.Connections {
-    /** A node of an earlier release reads only the first word, and answers with its members. */
+    /** The beginning of a request, which the sender's report follows. */
     public static final String REQUEST = "members report\n";
 
     static final String NO_REPORT = "wait this node has no report";
 
+    private static final Log LOG = Log.of(FoundingHost.class);
     private static final String ANSWER = "report\n";
 
     /** The parts of the node that the host needs. */
@@ -35,13 +38,11 @@ public final class FoundingHost extends KernelHost<NodeReport> implements Decisi
 
         /** Returns the present state of the elections. */
         FoundingAsk.Progress readProgress();
-
-        /** Returns the report that follows from the answer of a node of an earlier release; empty if it tells nothing. */
-        Optional<NodeReport> readEarlierAnswer(NodeId peer, String answer);
     }
 
     private final FoundingKernel kernel;
     private final Owner owner;
+    private final Set<NodeId> withoutReports = new HashSet<>();
     private Ask lastProgress;
 
     FoundingHost(RunningNode node, KernelSetup<NodeReport> setup, Owner owner) {
@@ -102,18 +103,28 @@ public final class FoundingHost extends KernelHost<NodeReport> implements Decisi
     }
 
     private void onAnswer(NodeId peer, String answer) {
-        requestNow(readAnswer(peer, answer, owner::readEarlierAnswer)
+        if (!answer.startsWith(ANSWER) && !answer.equals(NO_REPORT)) {
+            // The peer may lead a cluster that this node cannot see. It stays untried, so this node keeps looking.
+            if (withoutReports.add(peer)) {
+                LOG.warn(
+                        "{}: {} runs release 0.6 or earlier, which does not report its voters: stop all nodes before you"
+                                + " upgrade them, or upgrade to 0.14 first",
+                        node.self,
+                        peer);
+            }
+            return;
+        }
+        requestNow(readAnswer(peer, answer)
                 .<Ask>map(FoundingAsk.Answer::new)
                 .orElseGet(() -> new FoundingAsk.NoAnswer(peer, false)));
     }
 
     /** Returns the report in a peer's answer to {@link #REQUEST}; empty if it has none. */
-    public static Optional<NodeReport> readAnswer(
-            NodeId peer, String answer, BiFunction<NodeId, String, Optional<NodeReport>> ofEarlierRelease) {
+    public static Optional<NodeReport> readAnswer(NodeId peer, String answer) {
         return answer.startsWith(ANSWER)
                 ? decode(answer.substring(ANSWER.length()))
                         .filter(it -> it.node().equals(peer))
-                : ofEarlierRelease.apply(peer, answer);
+                : Optional.empty();
     }
 
     /** Delivers a peer's report, and returns this node's. A certificate may report only for its own node. */

@@ -1,7 +1,6 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.confirmation.ElectionKernel;
-import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.LeaseStore;
@@ -273,13 +272,6 @@ final class RunningNode implements Mesh.Listener {
             if (shared != null) {
                 shared.onLinkUp(peer, profile);
             }
-        }
-    }
-
-    @Override
-    public void onGreetedWithOtherVoters(NodeId peer) {
-        if (founding != null) {
-            founding.requestNow(new FoundingAsk.GreetedWithOtherVoters(peer));
         }
     }
 

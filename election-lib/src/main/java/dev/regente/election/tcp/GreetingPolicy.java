@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,8 +33,7 @@ final class GreetingPolicy {
     private static final String VOTERS = "voters";
 
     /**
-     * The beginning of the name of a channel that carries no messages. The rest of the name is the sender's lineage. A
-     * node of release 0.6 ignores an unknown channel, but would refuse an unknown fact.
+     * The beginning of the name of a channel that carries no messages. The rest of the name is the sender's lineage.
      */
     private static final String LINEAGE = "regente-lineage=";
 
@@ -116,14 +116,17 @@ final class GreetingPolicy {
         return (isUndecided || hello.channels().contains(UNDECIDED))
                 && findClusterMismatch(hello.cluster()) == null
                 && hello.to().equals(config.self())
+                && !lacksLineage(hello)
                 && (!listed.contains(hello.from()) || !hasSameVoters(hello.facts()) || refusesLineageOf(hello));
     }
 
-    boolean isOfEarlierReleaseWithOtherVoters(Hello hello) {
-        return findClusterMismatch(hello.cluster()) == null
+    /** Every node that a majority confirms announces a lineage, if only an empty one. Other nodes differ in a setting. */
+    private boolean lacksLineage(Hello hello) {
+        return lineage != null
                 && findLineage(hello) == null
-                && hello.facts().containsKey(VOTERS)
-                && !hasSameVoters(hello.facts());
+                && (hello.facts().containsKey(VOTERS) || hasChangedMembers(hello))
+                && Objects.equals(facts.get("safety"), hello.facts().get("safety"))
+                && !hello.facts().containsKey("register");
     }
 
     /** Only Ring uses the order of the voters. */
@@ -205,6 +208,11 @@ final class GreetingPolicy {
         }
         if (hello.from().equals(self)) {
             return "both nodes have the id " + self + ": give each node its own";
+        }
+        if (lacksLineage(hello)) {
+            return hello.from()
+                    + " runs release 0.6 or earlier, which cannot tell two clusters of one name apart: stop all"
+                    + " nodes before you upgrade them, or upgrade to 0.14 first";
         }
         if (refusesLineageOf(hello)) {
             return describeOtherLineage(hello);

@@ -54,9 +54,6 @@ final class HandshakeHandler {
         }
         if (refusal != null) {
             refuseConnection(link, hello.from(), refusal);
-            if (!isImpostor && mesh.greeting.isOfEarlierReleaseWithOtherVoters(hello)) {
-                mesh.listener.onGreetedWithOtherVoters(hello.from());
-            }
             return;
         }
         Peer peer = peers.find(hello.from());

@@ -81,9 +81,6 @@ public final class Mesh {
         default String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
             return "";
         }
-
-        /** Called when a node of release 0.6 or earlier was refused, and its greeting named other voters. */
-        default void onGreetedWithOtherVoters(NodeId peer) {}
     }
 
     /**
@@ -336,15 +333,6 @@ public final class Mesh {
     public long getPeerSessionId(NodeId id) {
         Peer peer = peers.find(id);
         return peer == null || peer.link == null ? 0 : peer.link.hello().session();
-    }
-
-    /** Returns the connected peers that do not have this channel. */
-    public List<NodeId> findPeersWithoutChannel(String channel) {
-        return peers.all().stream()
-                .filter(peer ->
-                        peer.link != null && !peer.link.hello().channels().contains(channel))
-                .map(peer -> peer.id)
-                .toList();
     }
 
     /** Sends a message on a channel, numbered from 1. Returns false if the message was dropped. */

@@ -223,7 +223,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
                     .writeUnsigned(it.configuration().version());
             writeBody(it.body(), out);
         } else if (body instanceof NewMembers it) {
-            boolean isPlain = it.equals(it.withoutHistory());
+            boolean isPlain = it.members().history().equals(History.NONE) && it.knownDisk() == 0;
             out.writeByte(isPlain ? NEW_MEMBERS : MEMBERS_WITH_HISTORY);
             writeConfiguration(it.members(), out);
             if (!isPlain) {

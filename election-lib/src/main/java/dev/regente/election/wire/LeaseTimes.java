@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * The heartbeat, lease and drift bound that a node states in the profile of its {@link Hello}. Nodes that both state
- * them may have different leases. Releases up to 0.6 state none, and ignore this word of a profile.
+ * them may have different leases.
  */
 public record LeaseTimes(long heartbeatNanos, long leaseNanos, long driftPpm) {
     private static final Pattern WORD =

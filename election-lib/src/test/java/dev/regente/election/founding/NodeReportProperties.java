@@ -39,17 +39,10 @@ class NodeReportProperties {
     }
 
     @Example
-    void reportOfRelease07BacksNothing() {
-        NodeReport report = NodeReport.decode(TEXT.substring(0, TEXT.indexOf("\nbacked")));
-        assertThat(report.edit()).isEqualTo(new NodeReport.Edit(Set.of(), Set.of(NodeId.of(3)), false));
-        assertThat(report.termFloor()).isZero();
-    }
-
-    @Example
-    void release07CanReadEachStageAndStanding() {
+    void stagesAndStandingsKeepTheirNames() {
         assertThat(NodeReport.Stage.values())
                 .extracting(Enum::name)
-                .containsExactly("NEW", "EDITED", "RUNNING", "STOPPED", "EARLIER_RELEASE");
+                .containsExactly("NEW", "EDITED", "RUNNING", "STOPPED");
         assertThat(FoundingRecord.Standing.values())
                 .extracting(Enum::name)
                 .containsExactly("NEW", "SAW_CLUSTER", "AWAITS_VOTE", "MEMBER");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The texts are those of release 0.3, except for the word {@code force}. */
+/** The texts are those that other releases send and read. */
 class MemberCodecTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId FOUR = NodeId.of(4);

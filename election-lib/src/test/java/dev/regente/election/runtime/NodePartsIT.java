@@ -16,7 +16,6 @@ import dev.regente.election.founding.FoundingAsk;
 import dev.regente.election.founding.FoundingKernel;
 import dev.regente.election.founding.FoundingSettings;
 import dev.regente.election.founding.Lineage;
-import dev.regente.election.founding.NodeReport;
 import dev.regente.election.founding.Plan;
 import dev.regente.election.founding.Voters;
 import dev.regente.election.kernel.Ask;
@@ -131,18 +130,14 @@ class NodePartsIT {
     @Test
     void nodeKnowsItsPeerWhileItIsConnected() throws Exception {
         connect();
-        Supplier<List<Object>> facts = () -> List.of(
-                n1.node.isConnected(N2),
-                n1.node.getPeerDirectoryId(N2),
-                n1.node.getPeerSessionId(N2),
-                n1.node.supportsMembershipHistory(N2),
-                n1.node.findPeersWithoutMembershipSupport());
-        assertThat(n1.read(facts)).containsExactly(true, 2L, 2_000L, true, List.of());
+        Supplier<List<Object>> facts =
+                () -> List.of(n1.node.isConnected(N2), n1.node.getPeerDirectoryId(N2), n1.node.getPeerSessionId(N2));
+        assertThat(n1.read(facts)).containsExactly(true, 2L, 2_000L);
         assertThat(election.seen).containsExactly("started", "n2 is hello", new Event.LinkUp<>(N2));
         assertThat(n1.node.port()).isEqualTo(n1.addresses.get(N1).port());
         n2.stop();
         n1.awaitEvent("down n2");
-        assertThat(n1.read(facts)).containsExactly(false, 0L, 0L, false, List.of());
+        assertThat(n1.read(facts)).containsExactly(false, 0L, 0L);
         n1.run(() -> n1.node.changeMembers(Roster.of(1), Map.of(), true));
         assertThat(n1.read(n1.host::describeLinks)).isEmpty();
     }
@@ -385,7 +380,6 @@ class NodePartsIT {
     private static final class Founder extends ToyElection implements FoundingHost.Owner {
         final FoundingKernel kernel;
         FoundingHost host;
-        volatile Optional<NodeReport> earlierReport = Optional.empty();
         private final ToyNode node;
 
         Founder(ToyNode node) {
@@ -430,12 +424,6 @@ class NodePartsIT {
         public FoundingAsk.Progress readProgress() {
             return new FoundingAsk.Progress(seen.contains("elected") ? N2 : null, false, Voters.UNKNOWN, 0);
         }
-
-        @Override
-        public Optional<NodeReport> readEarlierAnswer(NodeId peer, String answer) {
-            seen.add(answer);
-            return earlierReport;
-        }
     }
 
     @Test
@@ -469,10 +457,9 @@ class NodePartsIT {
     }
 
     @Test
-    void answerOfAnEarlierReleaseGoesToTheOwnerAndConnectionsFollowThePlan() throws Exception {
+    void connectionsFollowThePlan() throws Exception {
         Founder first = new Founder(n1);
         connect();
-        first.awaitSeen(FoundingHost.NO_REPORT);
         n1.run(() -> List.of(0xaL, 0xbL).forEach(step -> first.host.setLineage(new Lineage(List.of(step)), false)));
         n1.awaitEvent("down n2");
         n1.run(() -> first.host.changeVoters(Roster.of(1), Map.of()));
@@ -480,18 +467,15 @@ class NodePartsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"is down, 0", "tells nothing, 0", "tells its members, 1"})
-    void foundingLearnsHowAPeerOfAnEarlierReleaseAnswers(String peer, int reports) throws Exception {
+    @ValueSource(booleans = {false, true})
+    void peerThatIsDownOrHasNoReportCountsAsTried(boolean runs) throws Exception {
         Founder first = new Founder(n1);
-        if (reports > 0) {
-            first.earlierReport = Optional.of(NodeReport.ofEarlierRelease(N2, Voters.UNKNOWN, null));
-        }
-        if (!peer.equals("is down")) {
+        if (runs) {
             n2.start();
         }
         n1.start();
         await(() -> first.peers().nodes("untried").isEmpty()
-                && first.peers().seq("reports").size() == reports);
+                && first.peers().seq("reports").isEmpty());
     }
 
     @Test
@@ -503,16 +487,6 @@ class NodePartsIT {
         n2.stop();
         await(() -> first.peers().nodes("connected").isEmpty());
         assertThat(n1.read(first.kernel::report).leader()).isEqualTo(N2);
-    }
-
-    @Test
-    void foundingHearsOfAFormerPeerThatGreetsWithOtherVoters() throws Exception {
-        Founder first = new Founder(n1);
-        n1.start().run(() -> {
-            first.host.requestNow(new FoundingAsk.VotedBefore(Set.of(NodeId.of(3))));
-            n1.host.node.onGreetedWithOtherVoters(NodeId.of(3));
-        });
-        assertThat(first.peers().seq("reports")).hasSize(1);
     }
 
     @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node puts on the wire: rounds of heartbeats, and messages to an older release. */
+/** What a node puts on the wire: rounds of heartbeats, and lists of members. */
 class NodeWireIT {
     private static final NodeId N2 = NodeId.of(2);
     private static final String SHARED = "elections";
@@ -183,19 +183,15 @@ class NodeWireIT {
         assertThat(n1.read(() -> orders.host.isLinked(N2))).isFalse();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void olderReleaseGetsTheMembersWithoutTheirHistory(boolean knowsHistory) throws Exception {
+    @Test
+    void membersAreSentWithTheirHistory() throws Exception {
         ToyElection election = new ToyElection("election");
         n1.moreKernels.add(election.setup);
-        connect("election", knowsHistory ? NodeLoop.HISTORY : "other");
+        connect("election");
         List<Configuration.Member> members = List.of(new Configuration.Member(N2, Roster.Role.VOTER, 0, "host:1", 2));
         NewMembers news = new NewMembers(new Configuration(1, 0, members).createNextVersion(1, members, List.of()), 7);
         n1.node.findHost(election.setup).request(() -> ToyElection.send(2, news));
-        assertThat(new ElectionCodec().decode(peer.receive("election")).body())
-                .isEqualTo(knowsHistory ? news : news.withoutHistory());
-        assertThat(n1.read(() -> n1.node.supportsMembershipHistory(N2))).isEqualTo(knowsHistory);
-        assertThat(n1.read(n1.node::findPeersWithoutMembershipSupport)).containsExactly(N2);
+        assertThat(new ElectionCodec().decode(peer.receive("election")).body()).isEqualTo(news);
     }
 
     @ParameterizedTest

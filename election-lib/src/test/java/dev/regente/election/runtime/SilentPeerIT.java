@@ -108,9 +108,9 @@ class SilentPeerIT {
         assertThat(n1.seen).doesNotContain("received x from n2", "received y from n2");
     }
 
-    /** This peer has no channel for parts, like a node before release 0.6. */
+    /** This peer has no channel for parts. */
     @Test
-    void attachedKernelWaitsForTheAnswersToProbesAndOlderPeerGetsWholeMessages() throws Exception {
+    void attachedKernelWaitsForTheAnswersToProbesAndThePeerGetsWholeMessages() throws Exception {
         String large = "x".repeat(100_000);
         replies = Map.of("up n2", large, "received more from n2", "behind the window");
         connectPeer(LONG_TIMEOUT);

@@ -3,8 +3,8 @@ package dev.regente.election.schedule;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.ReleasedLibraries;
 import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.support.ReleasedLibraries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One job on two nodes, of which one has the library of release 0.4.0 and the other this build. */
+/** One job on two nodes, of which one has the library of the previous release and the other this build. */
 @ExtendWith(HeartbeatThreads.class)
 class ReleasedJobIT {
     private static final Duration NEVER = Duration.ofHours(1);
@@ -30,7 +30,7 @@ class ReleasedJobIT {
 
     private LongToIntFunction job(boolean isReleased, Duration limit, Consumer<Instant> work) throws Exception {
         Class<?> type =
-                isReleased ? ReleasedLibraries.OF_CHECKOUT.load("0.4.0", JobOfAnyRelease.class) : JobOfAnyRelease.class;
+                isReleased ? ReleasedLibraries.OF_CHECKOUT.loadPrevious(JobOfAnyRelease.class) : JobOfAnyRelease.class;
         assertThat(type == JobOfAnyRelease.class).isNotEqualTo(isReleased);
         return (LongToIntFunction)
                 type.getConstructor(Path.class, Duration.class, Consumer.class).newInstance(directory, limit, work);

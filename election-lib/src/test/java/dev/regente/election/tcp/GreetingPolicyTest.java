@@ -119,13 +119,6 @@ class GreetingPolicyTest {
         assertThat(refusal == null ? null : refusal.split("\\. ", -1)[0]).isEqualTo(expected);
     }
 
-    @Test
-    void olderReleaseNeedsTheSameLease() {
-        assertThat(refusal(profile(100, 500, 10_000), FACTS, "VOTER 0")).isNull();
-        assertThat(refusal(profile(100, 500, 10_000), factsWith("lease", "1 s"), "VOTER 0"))
-                .contains("lease is 1 s on node 2", "Node 2 runs release 0.6 or older: upgrade all nodes before");
-    }
-
     @ParameterizedTest
     @CsvSource({"safety, tokens", "algorithm, ring", "elections, many"})
     void refusalSaysWhenAllNodesMustStop(String fact, String value) {
@@ -208,15 +201,20 @@ class GreetingPolicyTest {
 
     @ParameterizedTest
     @CsvSource({
-        "orders, '1, 2', chat, true",
-        "orders, '1, 2, 3', chat, false",
-        "sales, '1, 2', chat, false",
-        "orders, '1, 2', regente-lineage=, false"
+        "voters, '1, 2, 3', chat, runs release 0.6 or earlier",
+        "voters, '1, 2', chat, runs release 0.6 or earlier",
+        "voters, '1, 2, 3', regente-lineage=, accepted",
+        "safety, none, chat, safety is none",
+        "register, table, chat, register is table"
     })
-    void earlierReleaseIsKnownByItsMissingLineage(String cluster, String voters, String channel, boolean expected) {
-        Hello hello = hello(cluster, 2, 1, factsWith("voters", voters), "", channel);
+    void voterWithoutALineageIsRefused(String fact, String value, String channel, String expected) {
+        GreetingPolicy policy = policy(FACTS, "");
+        policy.replaceLineage("");
 
-        assertThat(policy(FACTS, "").isOfEarlierReleaseWithOtherVoters(hello)).isEqualTo(expected);
+        String refusal =
+                policy.findRefusalReason(hello("orders", 2, 1, factsWith(fact, value), "", channel), null, false);
+
+        assertThat(refusal == null ? "accepted" : refusal).contains(expected);
     }
 
     @Test

@@ -90,11 +90,6 @@ abstract class MeshFixture {
         }
 
         @Override
-        public void onGreetedWithOtherVoters(NodeId peer) {
-            events.add("other voters at " + peer);
-        }
-
-        @Override
         public String answerAdminRequest(String question, AdminRequest.AdminClientIdentity asker) {
             lastAsker = asker;
             return question + "!";

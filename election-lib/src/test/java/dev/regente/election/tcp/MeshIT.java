@@ -91,15 +91,13 @@ class MeshIT extends MeshFixture {
                 mesh.hasChannel(N3, "news"),
                 mesh.getPeerDirectoryId(N3),
                 mesh.getPeerSessionId(N3),
-                mesh.findPeersWithoutChannel("chat"),
-                mesh.findPeersWithoutChannel("news"),
                 mesh.send(N3, 1, new byte[1]),
                 mesh.sendLowPriority(N3, 1, new byte[1]));
-        assertThat(ask(facts)).containsExactly(false, false, false, 0L, 0L, List.of(), List.of(), false, false);
+        assertThat(ask(facts)).containsExactly(false, false, false, 0L, 0L, false, false);
 
         connect(KNOWN_DISK, 5);
 
-        assertThat(ask(facts)).containsExactly(true, true, false, KNOWN_DISK, 5L, List.of(), List.of(N3), true, true);
+        assertThat(ask(facts)).containsExactly(true, true, false, KNOWN_DISK, 5L, true, true);
         assertThat(ask(mesh::describeLinks)).containsEntry(N3, Mesh.CONNECTED);
     }
 
@@ -432,17 +430,6 @@ class MeshIT extends MeshFixture {
         assertThat(greet(KNOWN_DISK, 1).next()).contains("n3 is not among the configured nodes");
         asked.send(CONTROL, ControlFrames.encodeAdminAnswer("done"));
         await(() -> events.contains("done"));
-    }
-
-    @Test
-    void onlyAPeerWithoutALineageIsReportedForItsOtherVoters() throws Exception {
-        start();
-        for (String channel : List.of("regente-lineage=a", "chat")) {
-            ScriptedPeer peer = call().send(CONTROL, greeting(N3, KNOWN_DISK, 1, Map.of("voters", "2, 3"), channel));
-            assertThat(peer.next()).contains("voters is 2, 3 on node 3");
-        }
-        assertThat(ask(mesh::describeLinks).get(N3)).startsWith("refused: all nodes must use the same settings");
-        assertThat(events).containsExactly("other voters at n3");
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.TreeSet;
  *
  * <p>A replica takes all entries below its base for committed, and acknowledges them without storing them. That is
  * wrong if the base is a backup and the coordinator began with an older one, or with none. So the node asks each voter
- * where its log begins. The question is a {@link ReplicaMessage.Fetch}, which earlier releases answer too.
+ * where its log begins. The question is a {@link ReplicaMessage.Fetch}.
  */
 final class BackupCheck {
     private static final String ASK = "backup-ask";

@@ -89,7 +89,7 @@ public sealed interface ReplicaMessage {
      *
      * @param nonce identifies this attempt to catch up. A voter answers with a {@link LogEndReply}. If the nonce is at
      *     least {@link #WANTS_POSITION}, the voter also sends the last position of its log, in a {@link Promised} whose
-     *     term field holds the nonce. Nodes of earlier releases send smaller nonces and ignore that extra message
+     *     term field holds the nonce
      * @param waits whether the learner has already received all replies, and now waits for a committed entry beyond the
      *     ends of all reported logs. The coordinator then appends an empty entry for that purpose
      */
@@ -109,7 +109,6 @@ public sealed interface ReplicaMessage {
     /**
      * A voter's reply to a {@link LogEndRequest}. With the nonce 0 the message is instead a reminder: it says that the
      * receiver's log once had at least {@code last} entries, so that the receiver can detect that it has lost some.
-     * Earlier releases ignore reminders.
      *
      * @param nonce the nonce of the request, or 0 in a reminder
      * @param last in a reply, the last index of the sender's log

@@ -31,10 +31,7 @@ final class VotingEligibility {
     private final ReplicaState state;
     private final ReplicaLog log;
     private final TreeMap<NodeId, ReplicaMessage.LogEndReply> answers = new TreeMap<>();
-    /**
-     * The last log position (term and index) of each other voter. Nodes of earlier releases are missing here: they
-     * report only an index, which is kept in {@link #answers}.
-     */
+    /** The last log position (term and index) of each other voter that has reported it. */
     private final TreeMap<NodeId, Position> ends = new TreeMap<>();
 
     private VotingStatus status;

@@ -8,7 +8,7 @@ import java.time.Duration;
  * no extra column.
  *
  * <p>The layout, from the highest bit: a zero; 50 random bits; 3 bits of decimal exponent; 10 bits of milliseconds.
- * Release 0.3 uses negative identities, which contain no duration.
+ * A row of release 0.3 has a negative identity, which contains no duration.
  */
 public final class HolderIdentity {
     private static final int DIGIT_BITS = 10;
@@ -30,17 +30,9 @@ public final class HolderIdentity {
         return (random << LEASE_BITS & Long.MAX_VALUE) | exponent << DIGIT_BITS | digits;
     }
 
-    /**
-     * Returns whether the process with the given identity runs release 0.3. Before such a process takes over from a
-     * leader, it waits for its own configured lease duration, and ignores the duration in the leader's identity.
-     */
-    public static boolean isLegacyIdentity(long identity) {
-        return identity < 0;
-    }
-
     /** Returns the lease duration that is encoded in an identity, or 0 if none is. */
     public static long decodeLeaseNanos(long identity) {
-        if (isLegacyIdentity(identity)) {
+        if (identity < 0) {
             return 0;
         }
         long millis = identity & MOST_DIGITS;

@@ -255,10 +255,9 @@ public final class CandidateRegistration {
         }
         List<Candidate> present = removeDeadCandidates(renewals);
         // Two incompatible candidates may have joined at the same moment. The candidate with the higher number then
-        // leaves the list. A candidate of release 0.3 never leaves, so this node leaves in its place.
-        List<Candidate> before = present.stream()
-                .filter(other -> other.number() < self.number() || HolderIdentity.isLegacyIdentity(other.identity()))
-                .toList();
+        // leaves the list.
+        List<Candidate> before =
+                present.stream().filter(other -> other.number() < self.number()).toList();
         if (before.stream().anyMatch(other -> !CandidateRules.areCompatible(other, self))) {
             updateObstacle(before);
             session.leave(self);

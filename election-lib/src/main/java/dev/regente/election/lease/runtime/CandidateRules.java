@@ -1,13 +1,10 @@
 package dev.regente.election.lease.runtime;
 
 import dev.regente.election.lease.Candidate;
-import dev.regente.election.lease.kernel.HolderIdentity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -15,7 +12,7 @@ import java.util.regex.Pattern;
  * list. Reads no clock.
  */
 final class CandidateRules {
-    private static final Pattern LEASE = Pattern.compile(", lease (\\d{1,16}) (ms|ns)");
+    private static final Pattern LEASE = Pattern.compile(", lease \\d{1,16} (?:ms|ns)");
 
     private final long silenceNanos;
     private Map<Long, Seen> seen = new HashMap<>();
@@ -30,12 +27,9 @@ final class CandidateRules {
 
     /**
      * Returns whether two processes can take part in the same election, which requires equal settings. Only their lease
-     * durations may differ, and only if neither process runs release 0.3.
+     * durations may differ.
      */
     static boolean areCompatible(Candidate one, Candidate other) {
-        if (HolderIdentity.isLegacyIdentity(one.identity()) || HolderIdentity.isLegacyIdentity(other.identity())) {
-            return one.settings().equals(other.settings());
-        }
         String withoutLease = LEASE.matcher(one.settings()).replaceFirst("");
         return withoutLease.equals(LEASE.matcher(other.settings()).replaceFirst(""));
     }
@@ -52,24 +46,11 @@ final class CandidateRules {
             boolean isUnchanged = last != null && last.heartbeats() == candidate.heartbeats();
             Seen current = isUnchanged ? last : new Seen(candidate.heartbeats(), nowNanos);
             now.put(candidate.identity(), current);
-            if (nowNanos - current.sinceNanos() - silenceNanos > parseLegacyLeaseNanos(candidate)) {
+            if (nowNanos - current.sinceNanos() > silenceNanos) {
                 dead.add(candidate);
             }
         }
         seen = now;
         return dead;
-    }
-
-    /**
-     * Returns the lease of a candidate of release 0.3, or else 0. That lease is stored only in the candidate's entry,
-     * so the entry must be kept until the lease has expired.
-     */
-    private static long parseLegacyLeaseNanos(Candidate candidate) {
-        Matcher lease = LEASE.matcher(candidate.settings());
-        if (!HolderIdentity.isLegacyIdentity(candidate.identity()) || !lease.find()) {
-            return 0;
-        }
-        TimeUnit unit = lease.group(2).equals("ms") ? TimeUnit.MILLISECONDS : TimeUnit.NANOSECONDS;
-        return unit.toNanos(Long.parseLong(lease.group(1)));
     }
 }
