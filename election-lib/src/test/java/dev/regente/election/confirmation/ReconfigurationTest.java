@@ -391,7 +391,7 @@ class ReconfigurationTest {
         assertThat(node.notices).isEmpty();
     }
 
-    /** A node of release 0.3 passes members on without their history. */
+    /** A directory of release 0.3 has the members without their history. */
     @ParameterizedTest
     @CsvSource({"2, 1 2 3, true", "3, 1 2 3, false", "2, 1 3, false"})
     void historyIsKeptIfOnlyTheTermIsNew(long version, String voters, boolean isKept) {
