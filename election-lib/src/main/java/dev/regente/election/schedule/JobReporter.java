@@ -12,16 +12,9 @@ import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -284,46 +277,6 @@ final class JobReporter implements JobEventListener {
                         job,
                         slot,
                         millis / 1000);
-    }
-
-    boolean dependsOnZone() {
-        return !schedule.equals(schedule.inDefaultZone(ZoneOffset.UTC));
-    }
-
-    /**
-     * Called when the previous leader's schedule has another hash ({@code fingerprint}) than this node's. Warns if that
-     * leader had the same schedule in another time zone, which this method finds out by trying all zones. Any other
-     * difference comes from a new release, and needs no warning.
-     */
-    @Override
-    public void onScheduleMismatch(long fingerprint) {
-        if (!dependsOnZone() || fingerprint == comparedFingerprint || fingerprint == computeFingerprint(schedule)) {
-            return;
-        }
-        comparedFingerprint = fingerprint;
-        Set<List<ZoneOffset>> tried = new HashSet<>();
-        Set<String> names = new TreeSet<>(ZoneId.getAvailableZoneIds());
-        // Add UTC under a name that sorts first, so that it is tried first: it is the usual zone of a container.
-        names.add("+00:00");
-        for (String name : names) {
-            ZoneId zone = ZoneId.of(name).normalized();
-            // The schedule's fingerprint (its hash) samples the years 2001 to 2004. Skip a zone whose offsets in each
-            // week of those years equal those of a zone that was tried already.
-            List<ZoneOffset> offsets = LongStream.range(1617, 1828)
-                    .mapToObj(week -> zone.getRules().getOffset(Instant.ofEpochSecond(week * 604_800)))
-                    .toList();
-            if (tried.add(offsets) && computeFingerprint(schedule.inDefaultZone(zone)) == fingerprint) {
-                LOG.warn(
-                        "{}: this instance uses the time zone {}, but the last leader used {} or an equivalent,"
-                                + " so they run the job at different times. When the leader changes, the job can run twice"
-                                + " or not at all. Name the zone in its schedule, as in @Scheduled(zone = \"UTC\"), or give"
-                                + " all instances the same zone",
-                        job,
-                        ZoneId.systemDefault(),
-                        zone.equals(ZoneOffset.UTC) ? "UTC" : name);
-                return;
-            }
-        }
     }
 
     private static long computeFingerprint(Schedule schedule) {

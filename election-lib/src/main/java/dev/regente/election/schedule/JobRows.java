@@ -1,5 +1,7 @@
 package dev.regente.election.schedule;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.regente.election.schedule.SlotStore.Slot;
 import dev.regente.election.schedule.kernel.JobStateRow;
 import dev.regente.election.schedule.kernel.JobStateRow.GapEnd;
@@ -14,6 +16,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +128,21 @@ final class JobRows {
 
     boolean replace(RowKey key, @Nullable JobStateRow expected, JobStateRow next) throws IOException, SQLException {
         return store.replace(toRowName(key), expected == null ? null : encode(expected), encode(next));
+    }
+
+    /** Reads a row that is written once and never changed, such as {@code JOB/zone}. */
+    Optional<Slot> readConstant(String suffix) throws IOException, SQLException {
+        return store.read(appendSuffix(suffix));
+    }
+
+    /** Writes such a row unless it exists. Returns false if another node was first. */
+    boolean insertConstant(String suffix, Slot content) throws IOException, SQLException {
+        return store.replace(appendSuffix(suffix), null, content);
+    }
+
+    /** Returns the positive number that stands for a name in a row, which has no column for text. */
+    static long hash(String name) {
+        return UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).getMostSignificantBits() & Long.MAX_VALUE;
     }
 
     /**

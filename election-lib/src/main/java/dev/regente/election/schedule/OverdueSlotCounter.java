@@ -4,7 +4,6 @@ import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
 import dev.regente.election.schedule.kernel.JobStateRow.Run;
-import dev.regente.election.schedule.kernel.JobStateRow.ScheduleVersion;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -98,12 +97,8 @@ final class OverdueSlotCounter {
         if (isQuiet) {
             return;
         }
-        boolean isFirst = readAt == null;
         readAt = now;
         try {
-            if (isFirst && reports.dependsOnZone() && rows.read(RowKey.SCHEDULE) instanceof ScheduleVersion stored) {
-                reports.onScheduleMismatch(stored.fingerprint());
-            }
             Run last = (Run) rows.read(RowKey.LAST);
             onRead.accept(last);
             // Count only slots after this process created the job. Earlier times may have been covered by another

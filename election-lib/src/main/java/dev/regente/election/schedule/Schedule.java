@@ -21,8 +21,8 @@ public interface Schedule {
 
     /**
      * Returns the schedule that a node would have if its default time zone were {@code zone}. The default
-     * implementation returns this schedule. Override the method if the schedule depends on the default zone, so that
-     * the job can warn when the nodes have different zones and would run it at different times.
+     * implementation returns this schedule. Override the method if the schedule depends on the default zone. The
+     * store then remembers the zone of the job's first node, and all nodes use that one.
      */
     default Schedule inDefaultZone(ZoneId zone) {
         return this;

@@ -73,7 +73,7 @@ public final class ScheduledJob {
     private static final Duration UNSEEN_RUNS = Duration.ofSeconds(15);
 
     private final String name;
-    private final Schedule schedule;
+    private final SharedZoneSchedule schedule;
     private final JobRows rows;
     private final JobReporter reports;
     private final RunLockDriver lock;
@@ -154,15 +154,15 @@ public final class ScheduledJob {
 
     ScheduledJob(String name, Schedule schedule, SlotStore slots, SlotWorkRunner work, Clock clock) {
         this.name = name;
-        this.schedule = Objects.requireNonNull(schedule, "schedule");
         this.rows = new JobRows(name, Objects.requireNonNull(slots, "slots"));
         this.rows.registerLocally();
-        this.reports = new JobReporter(rows, schedule);
+        this.schedule = new SharedZoneSchedule(Objects.requireNonNull(schedule, "schedule"), rows);
+        this.reports = new JobReporter(rows, this.schedule);
         this.lock = new RunLockDriver(rows, reports, this::warnOfOverrun);
         this.work = work;
         this.clock = new SlotClock(name, clock);
         this.maxCatchUp = isExactlyOnce() ? DueSlots.MAX_COUNTED : 1;
-        DueSlots due = new DueSlots(schedule::next);
+        DueSlots due = new DueSlots(this.schedule::next);
         this.createdAt = this.clock.now();
         this.kernel = new SlotKernel(due, createdAt, lock.kernel(), reports, Set.of());
         this.overdue = new OverdueSlotCounter(due, createdAt, rows, lock, reports, isExactlyOnce());
@@ -512,10 +512,13 @@ public final class ScheduledJob {
                 return SlotKernel.NO_TOKEN;
             }
             Optional<Lead> lead = election.lead();
-            lead.ifPresentOrElse(
-                    any -> overdue.reset(),
-                    () -> overdue.update(now, initialDelay, knowsLeader(), this::onReadAsFollower));
-            if (lead.isEmpty() || !tryHoldElection(lead.get())) {
+            boolean isSettled = trySettle(lead.isPresent());
+            if (lead.isPresent()) {
+                overdue.reset();
+            } else if (isSettled) {
+                overdue.update(now, initialDelay, knowsLeader(), this::onReadAsFollower);
+            }
+            if (!isSettled || lead.isEmpty() || !tryHoldElection(lead.get())) {
                 return SlotKernel.NO_TOKEN;
             }
             long token = lead.get().token();
@@ -526,6 +529,18 @@ public final class ScheduledJob {
             lastToken = token;
             hasSeenRow = true;
             return token;
+        }
+
+        /** Learns from the store, once, what all nodes must agree on before any of them looks at slots. */
+        private boolean trySettle(boolean leads) {
+            try {
+                return schedule.trySettle(leads);
+            } catch (IOException | SQLException e) {
+                if (leads) {
+                    handleFailure(e);
+                }
+                return false;
+            }
         }
 
         private boolean knowsLeader() {

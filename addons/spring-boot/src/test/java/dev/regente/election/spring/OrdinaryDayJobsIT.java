@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.schedule.JobLock;
+import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.spring.internal.jobs.ExclusiveCallRunner;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
@@ -167,33 +168,30 @@ class OrdinaryDayJobsIT {
 
     @ParameterizedTest
     @CsvSource({
-        // the schedules of two instances, the zone of the second, and whether it leads; whether that is worth a warning
-        "0 0 2 * * *, 0 0 2 * * *, America/Sao_Paulo, true, true",
-        "0 0 2 * * *, 0 0 2 * * *, GMT+05:00, false, true",
-        "0 0 2 * * *, 0 0 3 1 * *, UTC, true, false",
-        "0 0 * * * *, 0 0 * * * *, GMT+05:00, true, false"
+        // the schedules of two instances, the zone of the second, and whether it leads; its next slot; whether it warns
+        "0 0 2 * * *, 0 0 2 * * *, America/Sao_Paulo, true, T02:00:00Z, true",
+        "0 0 2 * * *, 0 0 2 * * *, GMT+05:00, false, T02:00:00Z, true",
+        "0 0 2 * * *, 0 0 3 1 * *, UTC, true, -01T03:00:00Z, false",
+        "0 0 * * * *, 0 0 * * * *, GMT+05:00, true, :00:00Z, false"
     })
-    void warnsOfZonesThatGiveOtherSlots(String first, String second, String secondZone, boolean leads, boolean warns) {
+    void cronWithoutZoneKeepsTheZoneOfTheFirstInstance(
+            String first, String second, String secondZone, boolean leads, String next, boolean warns) {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         pollOnce(FakeElection.leading(), first);
         TimeZone.setDefault(TimeZone.getTimeZone(secondZone));
-        pollOnce(leads ? FakeElection.leading().lead(9) : FakeElection.leading().follow(2), second);
-        assertThat(log.text().contains("uses the time zone " + secondZone + ", but the last leader used UTC"))
-                .as(log.text())
-                .isEqualTo(warns);
-        assertThat(log.text().contains("time zone")).isEqualTo(warns);
+        FakeElection election = leads ? FakeElection.leading().lead(9) : FakeElection.following();
+        assertThat(pollOnce(election, second).nextSlot().orElseThrow().toString())
+                .endsWith(next);
+        assertThat(log.text().contains("time zone")).as(log.text()).isEqualTo(warns);
     }
 
-    private void pollOnce(FakeElection election, String cron) {
+    private ScheduledJob pollOnce(FakeElection election, String cron) {
         var context = start(election, Daily.class, cron);
         context.stop();
-        context.getBean(LeaderOnlyJobs.class)
-                .jobs()
-                .get(0)
-                .job()
-                .runsWhile(() -> true)
-                .runDue(election);
+        ScheduledJob job = context.getBean(LeaderOnlyJobs.class).jobs().get(0).job();
+        job.runsWhile(() -> true).runDue(election);
         context.close();
+        return job;
     }
 
     static class Hangs extends Application {

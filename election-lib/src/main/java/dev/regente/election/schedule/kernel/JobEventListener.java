@@ -38,12 +38,6 @@ public interface JobEventListener {
     }
 
     /**
-     * Called when the previous leader had a different schedule. {@code fingerprint} is the hash of that leader's
-     * schedule.
-     */
-    default void onScheduleMismatch(long fingerprint) {}
-
-    /**
      * Called when an exactly-once job loses the slots between {@code lastSlot} and {@code deployed} because its
      * schedule has changed.
      */

@@ -14,15 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class ScheduleChangeTracker {
     private final JobRowCache rows;
     private final DueSlots slots;
-    private final JobEventListener notices;
     private long fingerprint;
     private Instant since = Instant.MAX;
     private long sinceToken;
 
-    ScheduleChangeTracker(JobRowCache rows, DueSlots slots, JobEventListener notices) {
+    ScheduleChangeTracker(JobRowCache rows, DueSlots slots) {
         this.rows = rows;
         this.slots = slots;
-        this.notices = notices;
     }
 
     Instant effectiveSince() {
@@ -55,7 +53,6 @@ final class ScheduleChangeTracker {
             ScheduleVersion own = new ScheduleVersion(stored == null ? Instant.EPOCH : deployed, fingerprint);
             return rows.createReplaceStep(RowKey.SCHEDULE, stored, own, isWritten -> {
                 if (isWritten && differs) {
-                    notices.onScheduleMismatch(stored.fingerprint());
                     onChange.run();
                 }
             });
