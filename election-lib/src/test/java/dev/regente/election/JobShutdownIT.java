@@ -294,14 +294,17 @@ class JobShutdownIT {
         assertThat(run).isNotDone();
     }
 
-    @Test
-    void pollThatHangsInAReadIsNotAwaited() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"report", "report/owner"})
+    void pollThatHangsInAReadIsNotAwaited(String row) throws Exception {
         start(builder());
         Store hanging = new Store() {
             @Override
             public Optional<Slot> read(String job) {
-                runs.incrementAndGet();
-                mayEnd.acquireUninterruptibly();
+                if (job.equals(row)) {
+                    runs.incrementAndGet();
+                    mayEnd.acquireUninterruptibly();
+                }
                 return super.read(job);
             }
         };
@@ -311,7 +314,7 @@ class JobShutdownIT {
         await(inBackground(election::close)::isDone);
         mayEnd.release(1000);
         await(poll::isDone);
-        assertThat(hanging.rows).isEmpty();
+        assertThat(hanging.rows).containsOnlyKeys("report/owner");
     }
 
     @Test

@@ -79,14 +79,17 @@ public final class JdbcSlots implements SlotStore {
     }
 
     /**
-     * Returns a copy of this store that keeps the jobs of one cluster separate from all other jobs in the table. Use it
-     * if several clusters share the database, because their jobs may have the same names. A store for which no cluster
-     * was set does not see these jobs.
+     * Returns a copy of this store that keeps the jobs of one cluster separate from all other jobs in the table, whichever
+     * election runs them. A store for which no cluster was set does not see these jobs.
      *
      * @param cluster the name that was passed to {@link dev.regente.election.Election#builder}
      */
     public JdbcSlots inCluster(String cluster) {
         return new JdbcSlots(database, table, place, cluster + ":");
+    }
+
+    boolean hasCluster() {
+        return !prefix.isEmpty();
     }
 
     /** Returns the key of a job's row. A key that is too long for the column is replaced by its hash. */

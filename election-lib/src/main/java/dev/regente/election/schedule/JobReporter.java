@@ -25,7 +25,7 @@ final class JobReporter implements JobEventListener {
     private static final Log LOG = Log.of(ScheduledJob.class);
 
     private final String job;
-    private final String rowName;
+    private final JobRows rows;
     private final Schedule schedule;
     private volatile JobListener listener = new JobListener() {};
     /** Why no slot can run now, or null. */
@@ -34,11 +34,10 @@ final class JobReporter implements JobEventListener {
     private @Nullable LeaderElection election;
     private volatile Predicate<Throwable> isLoggedElsewhere = failure -> false;
     private String lastFailure = "";
-    private long comparedFingerprint;
 
     JobReporter(JobRows rows, Schedule schedule) {
         this.job = rows.job();
-        this.rowName = rows.storedName();
+        this.rows = rows;
         this.schedule = schedule;
     }
 
@@ -171,7 +170,7 @@ final class JobReporter implements JobEventListener {
                         + " {} ({}). The runs up to then are not repeated, even if they were lost with the row. Later"
                         + " runs that another instance has done may be repeated, so check them. Do not delete a job's row",
                 job,
-                rowName,
+                rows.storedName(),
                 known.slot(),
                 known.done() ? "done" : "not finished");
     }
@@ -246,7 +245,7 @@ final class JobReporter implements JobEventListener {
      * Warns if a job that is new in the store has the same schedule as another stored job, because the job may have
      * been renamed. The warning can be a false alarm: the other job may still exist on other instances.
      */
-    void warnIfRenamed(JobRows rows) {
+    void warnIfRenamed() {
         try {
             Map<String, Instant> others = rows.findOtherJobsWithSchedule(computeFingerprint(schedule));
             if (!others.isEmpty()) {

@@ -33,6 +33,8 @@ final class JobRows {
     private final String job;
     private final SlotStore store;
     private volatile @Nullable String formerName;
+    /** The cluster for which these rows are kept apart from those under the job's plain name; null if they are not. */
+    private volatile @Nullable String cluster;
 
     JobRows(String job, SlotStore store) {
         if (job.isEmpty() || job.length() > SlotStore.LONGEST_NAME) {
@@ -59,7 +61,32 @@ final class JobRows {
 
     /** Returns the name under which an operator finds the job's row in the store. */
     String storedName() {
-        return store instanceof JdbcSlots database ? database.toRowKey(job) : job;
+        return store instanceof JdbcSlots database ? database.toRowKey(qualify(job)) : qualify(job);
+    }
+
+    /** Returns whether the application has said that the store belongs to one cluster. */
+    boolean isStoreOfOneCluster() {
+        return store instanceof JdbcSlots database && database.hasCluster();
+    }
+
+    /** Uses the rows {@code JOB@CLUSTER} from now on; see {@link JobOwnership}. */
+    void moveTo(String owner) {
+        cluster = owner;
+    }
+
+    /** Returns the rows that {@link #moveTo} would use. */
+    JobRows rowsOf(String owner) {
+        JobRows other = new JobRows(job, store);
+        other.moveTo(owner);
+        return other;
+    }
+
+    private String qualify(String name) {
+        if (cluster == null) {
+            return name;
+        }
+        String qualified = name + "@" + cluster;
+        return qualified.length() <= SlotStore.LONGEST_NAME ? qualified : Long.toHexString(hash(qualified));
     }
 
     boolean supportsRunLock() {
@@ -76,8 +103,8 @@ final class JobRows {
 
     String toRowName(RowKey key) {
         return switch (key.kind()) {
-            case LAST -> job;
-            case LAST_UNDER_FORMER_NAME -> formerName;
+            case LAST -> qualify(job);
+            case LAST_UNDER_FORMER_NAME -> qualify(formerName);
             case LAST_IN_GAP -> appendSuffix("/gap" + key.gap());
             case GAP_END -> appendSuffix("/gap" + key.gap() + "-end");
             case SCHEDULE -> appendSuffix(SCHEDULE);
@@ -87,11 +114,12 @@ final class JobRows {
 
     /** Appends a suffix to the job's name. A result that would be too long is shortened, and a hash keeps it unique. */
     private String appendSuffix(String suffix) {
-        if (job.length() + suffix.length() <= SlotStore.LONGEST_NAME) {
-            return job + suffix;
+        String name = qualify(job);
+        if (name.length() + suffix.length() <= SlotStore.LONGEST_NAME) {
+            return name + suffix;
         }
-        String end = "~" + Integer.toHexString(job.hashCode()) + suffix;
-        return job.substring(0, SlotStore.LONGEST_NAME - end.length()) + end;
+        String end = "~" + Integer.toHexString(name.hashCode()) + suffix;
+        return name.substring(0, SlotStore.LONGEST_NAME - end.length()) + end;
     }
 
     static Slot encode(JobStateRow row) {
@@ -130,14 +158,14 @@ final class JobRows {
         return store.replace(toRowName(key), expected == null ? null : encode(expected), encode(next));
     }
 
-    /** Reads a row that is written once and never changed, such as {@code JOB/zone}. */
-    Optional<Slot> readConstant(String suffix) throws IOException, SQLException {
+    /** Reads one of the job's rows that its kernel does not use, such as {@code JOB/zone}. */
+    Optional<Slot> readNote(String suffix) throws IOException, SQLException {
         return store.read(appendSuffix(suffix));
     }
 
-    /** Writes such a row unless it exists. Returns false if another node was first. */
-    boolean insertConstant(String suffix, Slot content) throws IOException, SQLException {
-        return store.replace(appendSuffix(suffix), null, content);
+    /** Writes such a row. Returns false if another node has changed it first. */
+    boolean replaceNote(String suffix, @Nullable Slot expected, Slot next) throws IOException, SQLException {
+        return store.replace(appendSuffix(suffix), expected, next);
     }
 
     /** Returns the positive number that stands for a name in a row, which has no column for text. */

@@ -75,6 +75,7 @@ public final class ScheduledJob {
     private final String name;
     private final SharedZoneSchedule schedule;
     private final JobRows rows;
+    private final JobOwnership ownership;
     private final JobReporter reports;
     private final RunLockDriver lock;
     private final SlotWorkRunner work;
@@ -165,13 +166,14 @@ public final class ScheduledJob {
         DueSlots due = new DueSlots(this.schedule::next);
         this.createdAt = this.clock.now();
         this.kernel = new SlotKernel(due, createdAt, lock.kernel(), reports, Set.of());
+        this.ownership = new JobOwnership(rows, lock, due, createdAt);
         this.overdue = new OverdueSlotCounter(due, createdAt, rows, lock, reports, isExactlyOnce());
     }
 
     /**
      * Creates a job.
      *
-     * @param name the name of the job, of 1 to 100 characters; it must be the same on all nodes and unique in the store
+     * @param name the name of the job, of 1 to 100 characters; it must be the same on all nodes and unique in the cluster
      */
     public static ScheduledJob of(String name, Schedule schedule, SlotStore slots, Work work) {
         return new ScheduledJob(name, schedule, slots, SlotWorkRunner.createPlain(work), Clock.systemUTC());
@@ -292,6 +294,16 @@ public final class ScheduledJob {
         return this;
     }
 
+    /**
+     * Names the application to which this job belongs. Applications that share a store each run their own job of this
+     * name. The default is the cluster of the election that {@link #runDue} gets, so call this only if the elections of
+     * several clusters run one job, and before the first {@code runDue}.
+     */
+    public ScheduledJob ownedBy(String application) {
+        ownership.setCluster(Objects.requireNonNull(application, "ownedBy"));
+        return this;
+    }
+
     /** Declares a former name of the job. The job continues after the last slot that ran under either name. */
     public ScheduledJob renamedFrom(String oldName) {
         rows.setFormerName(Objects.requireNonNull(oldName, "renamedFrom"));
@@ -316,7 +328,7 @@ public final class ScheduledJob {
 
     /** Reads the last slot that any node has claimed from the store; empty if the job never ran. */
     public Optional<Instant> lastSlot() throws IOException, SQLException {
-        return rows.readLastSlotAt((Run) rows.read(RowKey.LAST), clock.now());
+        return ownership.findRows() ? rows.readLastSlotAt((Run) rows.read(RowKey.LAST), clock.now()) : Optional.empty();
     }
 
     /**
@@ -332,7 +344,7 @@ public final class ScheduledJob {
             throw new IllegalStateException(
                     "only a slot of an exactly-once job can be skipped, and " + name + " is none");
         }
-        boolean isSkipped = rows.skip(slot);
+        boolean isSkipped = ownership.findRows() && rows.skip(slot);
         if (isSkipped) {
             reports.reportSkip(slot);
         }
@@ -534,7 +546,7 @@ public final class ScheduledJob {
         /** Learns from the store, once, what all nodes must agree on before any of them looks at slots. */
         private boolean trySettle(boolean leads) {
             try {
-                return schedule.trySettle(leads);
+                return ownership.trySettle(election, leads, waitsUntilLate) && schedule.trySettle(leads);
             } catch (IOException | SQLException e) {
                 if (leads) {
                     handleFailure(e);
@@ -597,7 +609,7 @@ public final class ScheduledJob {
             try {
                 rows.performStep(step);
                 if (work.mode() != Mode.PLAIN && isJobCreation(step)) {
-                    reports.warnIfRenamed(rows);
+                    reports.warnIfRenamed();
                 }
             } catch (IOException | SQLException | RuntimeException e) {
                 handleFailure(e);

@@ -45,11 +45,11 @@ final class SharedZoneSchedule implements Schedule {
         if (isSettled) {
             return true;
         }
-        Slot stored = rows.readConstant(ZONE).orElse(null);
+        Slot stored = rows.readNote(ZONE).orElse(null);
         if (stored == null && (leads || agreesWithLastLeader())) {
-            stored = rows.insertConstant(ZONE, encode(ownZone))
+            stored = rows.replaceNote(ZONE, null, encode(ownZone))
                     ? encode(ownZone)
-                    : rows.readConstant(ZONE).orElse(null);
+                    : rows.readNote(ZONE).orElse(null);
         }
         if (stored == null) {
             return false;

@@ -56,7 +56,7 @@ public class LeaderOnlyConfiguration {
         return new LeaderOnlyJobs(
                 groups,
                 new CompositeJobListener(listeners),
-                new JobFactory(stores, beans, settings.usesLeaseStore(), groups),
+                new JobFactory(stores, beans, settings, groups),
                 scheduling,
                 beans,
                 stopTimeout);

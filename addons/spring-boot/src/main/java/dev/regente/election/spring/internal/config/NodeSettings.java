@@ -110,6 +110,14 @@ public record NodeSettings(Environment environment) {
     }
 
     /**
+     * Returns the name that distinguishes this application from others in the same database. That is the name of its
+     * cluster, unless it is the default, which applications with {@code regente.peers} may share.
+     */
+    public String distinctName(String cluster) {
+        return cluster.equals(DEFAULT_CLUSTER) ? environment.getProperty("spring.application.name", cluster) : cluster;
+    }
+
+    /**
      * Returns the file that a property names: in the file system if it exists there, otherwise as Spring Boot has bound
      * it, which may be on the class path.
      */

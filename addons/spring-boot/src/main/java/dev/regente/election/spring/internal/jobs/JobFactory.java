@@ -1,11 +1,14 @@
 package dev.regente.election.spring.internal.jobs;
 
+import dev.regente.election.Election;
+import dev.regente.election.ElectionConfig;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.schedule.JdbcSlots;
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.config.NodeSettings;
 import dev.regente.election.spring.internal.config.SettingException;
 import dev.regente.election.spring.internal.groups.JobGroup;
 import dev.regente.election.spring.internal.groups.JobGroups;
@@ -15,6 +18,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,7 +40,7 @@ public final class JobFactory {
     private final Supplier<@Nullable SlotStore> stores;
     private final ConfigurableBeanFactory beans;
     private final StringValueResolver properties;
-    private final boolean usesDatabase;
+    private final NodeSettings settings;
     private final JobGroups groups;
     /** The name of each job, by the description of its method. */
     private final Map<String, String> names = new ConcurrentHashMap<>();
@@ -46,19 +50,13 @@ public final class JobFactory {
     private volatile boolean hasCreatedStartupJobs;
     private volatile @Nullable SlotStore sharedStore;
 
-    /**
-     * Creates the factory.
-     *
-     * @param usesDatabase whether the election uses a lease store. The application then depends on that store anyway,
-     *     so methods without fixed times keep their locks there
-     */
     public JobFactory(
             Supplier<@Nullable SlotStore> stores,
             ConfigurableBeanFactory beans,
-            boolean usesDatabase,
+            NodeSettings settings,
             JobGroups groups) {
         this.groups = groups;
-        this.usesDatabase = usesDatabase;
+        this.settings = settings;
         this.stores = stores;
         this.beans = beans;
         this.properties = new EmbeddedValueResolver(beans);
@@ -121,11 +119,17 @@ public final class JobFactory {
         // Keep the former name of a job that was renamed because of a name collision. Instances that do not have the
         // colliding job yet still use that name.
         replaced.forEach((method, name) -> method.job().renamedFrom(name));
+        // With a lease store the application depends on that store anyway, so the locks can be kept there.
         added.stream()
-                .filter(method ->
-                        !schedules.containsKey(method) && (usesDatabase || method.group() != groups.mainGroup()))
+                .filter(method -> !schedules.containsKey(method)
+                        && (settings.usesLeaseStore() || method.group() != groups.mainGroup()))
                 .forEach(this::addLock);
         hasCreatedStartupJobs = true;
+    }
+
+    /** Returns the settings of the application's election, or empty if that is a fake or a mock. */
+    private Optional<ElectionConfig> findElectionConfig() {
+        return Optional.ofNullable(groups.mainGroup().election() instanceof Election real ? real.config() : null);
     }
 
     /** Returns the same store for all jobs, so that the store knows which jobs this instance has. */
@@ -182,6 +186,8 @@ public final class JobFactory {
                             + " wait for it. Remove @Async: the scheduler has threads of its own",
                     method.name());
         }
+        // The election of a group has another cluster name than its application.
+        findElectionConfig().ifPresent(config -> job.ownedBy(settings.distinctName(config.cluster())));
         JobGroup group = method.group();
         RunCondition mayRun = new RunCondition(group, schedule.initialDelay());
         // A new job dates from its first poll, and the scheduler may be late with that. This poll runs nothing.
