@@ -132,8 +132,14 @@ public final class JobFactory {
         return Optional.ofNullable(groups.mainGroup().election() instanceof Election real ? real.config() : null);
     }
 
+    /** Returns false for a single peer, whose leadership cannot move. */
+    static boolean mayHaveOtherInstances(ElectionConfig config) {
+        return config.leaseStore() != null || config.addresses().size() > 1;
+    }
+
     /** Returns the same store for all jobs, so that the store knows which jobs this instance has. */
-    private @Nullable SlotStore getOrCreateSharedStore() {
+    @Nullable
+    SlotStore getOrCreateSharedStore() {
         if (sharedStore == null) {
             sharedStore = stores.get();
         }

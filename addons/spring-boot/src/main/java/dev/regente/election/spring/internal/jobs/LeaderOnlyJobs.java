@@ -8,6 +8,7 @@ import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.schedule.JobListener;
 import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
+import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.spring.CurrentSlot;
 import dev.regente.election.spring.LeaderOnly;
 import dev.regente.election.spring.internal.CurrentJobContext;
@@ -401,6 +402,16 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         return methods.stream().filter(method -> method.job() != null).toList();
     }
 
+    /** Returns the methods with a schedule that follow the application's own election. */
+    List<LeaderOnlyMethod> mainGroupMethods() {
+        return methods.stream().filter(method -> method.group() == mainGroup()).toList();
+    }
+
+    @Nullable
+    SlotStore findStore() {
+        return factory.getOrCreateSharedStore();
+    }
+
     /** Describes the runs of methods without slots that have outlasted their silence limit on this instance. */
     public List<String> describeLongRuns() {
         return methods.stream()
@@ -445,9 +456,12 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (!names.isEmpty()) {
             LOG.warn(
                     "{} now run nowhere, because this instance is the leader and their scheduling is switched off"
-                            + " here. If other instances should run them, put them in a group of their own, as in"
-                            + " @LeaderOnly(group = \"jobs\"): only instances that schedule its jobs can lead a group",
-                    names);
+                            + " here. {}",
+                    names,
+                    group == mainGroup()
+                            ? "It gives the leadership to an instance that schedules more of the jobs, if one runs and"
+                                    + " they share a store for jobs"
+                            : "If other instances should run them, put them in a group of their own");
         }
     }
 
