@@ -32,7 +32,8 @@ import java.lang.annotation.Target;
  * {@linkplain LeadershipTransfer graceful transfer} or shutdown, and stopped at once when the leadership is lost. The
  * annotation's attributes apply only to methods.
  *
- * <p>The start fails for a method that is private, final or static. These rules hold for less common schedules:
+ * <p>The start fails for a method that is private, final, static, {@code @Async} or a message listener. These rules hold
+ * for less common schedules:
  *
  * <ul>
  *   <li>While the store fails, a {@code fixedDelay} method does not run. Only an instance that has never been able to
@@ -45,7 +46,7 @@ import java.lang.annotation.Target;
  *   <li>A method whose {@code ScheduledTask} you have cancelled gets no first run, and its slots are not caught up
  *       until you schedule it again.
  *   <li>A method with several schedules has slots only if all are {@code cron} or {@code fixedRate} and have the same
- *       {@code initialDelay}. Otherwise the start warns.
+ *       {@code initialDelay}. Otherwise the start fails, except with a single peer or a fake election.
  *   <li>A job in a {@code @RefreshScope} bean goes on after a refresh, with its new schedule.
  * </ul>
  *

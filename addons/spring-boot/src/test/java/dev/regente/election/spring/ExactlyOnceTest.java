@@ -28,7 +28,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
@@ -263,13 +262,6 @@ class ExactlyOnceTest {
         public void bill() {}
     }
 
-    static class Asynchronous extends Billing {
-        @Async
-        @Scheduled(fixedRate = 1000)
-        @Override
-        public void bill() {}
-    }
-
     static class ReadOnly extends Billing {
         @Transactional(readOnly = true)
         @Scheduled(fixedRate = 1000)
@@ -342,7 +334,6 @@ class ExactlyOnceTest {
     @CsvSource({
         "Unscheduled, does not run only at fixed times",
         "WithDelay, does not run only at fixed times",
-        "Asynchronous, @Async",
         "ReadOnly, read-only",
         "RequiresNew, propagation",
         "OtherManager, a transaction manager other than",

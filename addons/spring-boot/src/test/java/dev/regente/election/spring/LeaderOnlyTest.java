@@ -13,9 +13,11 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.jms.annotation.JmsListener;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Tests methods that only the leader runs. There is no scheduler: the test calls them itself. */
@@ -235,6 +240,54 @@ class LeaderOnlyTest {
                 .rootCause()
                 .hasMessageStartingWith(listener.getSimpleName() + ".on")
                 .hasMessageContainingAll("would drop its messages", "regente.listeners", "tryAsLeader");
+    }
+
+    static class AsyncJob {
+        @Async
+        @Scheduled(fixedRate = 1000)
+        @LeaderOnly(exactlyOnce = true)
+        public void run() {}
+    }
+
+    @Async
+    static class AsyncClass {
+        @LeaderOnly
+        public void run() {}
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {AsyncJob.class, AsyncClass.class})
+    void asyncMethodIsRejected(Class<?> bean) {
+        assertThatThrownBy(() -> start(bean))
+                .rootCause()
+                .hasMessageContainingAll(bean.getSimpleName() + ".run is @Async", "remove @Async");
+    }
+
+    @EnableAsync
+    @Import({AsyncCaller.class, Tokens.class})
+    static class AsyncApplication {}
+
+    static class AsyncCaller {
+        @Async
+        public void call(Tokens tokens, CompletableFuture<Long> seen) {
+            tokens.report(seen);
+        }
+    }
+
+    static class Tokens {
+        @LeaderOnly
+        public void report(CompletableFuture<Long> seen) {
+            seen.complete(CurrentToken.get().orElseThrow());
+        }
+    }
+
+    @Test
+    void asyncMethodMayCallALeaderOnlyOne() {
+        try (var context = start(AsyncApplication.class)) {
+            CompletableFuture<Long> seen = new CompletableFuture<>();
+            context.getBean(AsyncCaller.class).call(context.getBean(Tokens.class), seen);
+            assertThat(seen).succeedsWithin(Duration.ofMinutes(5)).isEqualTo(FakeElection.TOKEN);
+        }
     }
 
     @Test

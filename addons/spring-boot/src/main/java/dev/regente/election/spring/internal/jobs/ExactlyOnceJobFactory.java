@@ -36,9 +36,6 @@ final class ExactlyOnceJobFactory {
                             + " writes",
                     "give the application a DataSource and remove regente.slots; with Kubernetes or a SlotStore of your own,"
                             + " declare the bean SlotStore.inDatabase(dataSource)");
-        } else if (method.isAsync()) {
-            throw SettingException.exactlyOnceImpossible(
-                    name, "it is @Async, and would run outside the transaction", "remove @Async");
         } else if (!ClassUtils.isPresent(
                 "org.springframework.jdbc.datasource.DataSourceUtils", ExactlyOnceJobFactory.class.getClassLoader())) {
             throw SettingException.exactlyOnceImpossible(

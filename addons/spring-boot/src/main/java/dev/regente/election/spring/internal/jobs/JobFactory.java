@@ -2,7 +2,6 @@ package dev.regente.election.spring.internal.jobs;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionConfig;
-import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.schedule.JdbcSlots;
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.ScheduledJob;
@@ -35,7 +34,6 @@ import org.springframework.util.StringValueResolver;
  * available.
  */
 public final class JobFactory {
-    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
 
     private final Supplier<@Nullable SlotStore> stores;
     private final ConfigurableBeanFactory beans;
@@ -88,11 +86,10 @@ public final class JobFactory {
                 continue;
             }
             if (schedule.hasOtherSchedules()) {
-                LOG.warn(
-                        "{} misses a run if the leader fails at that moment, because it mixes fixed times with"
-                                + " other schedules, such as fixedDelay or a different initialDelay. To have missed runs"
-                                + " caught up, split it into two methods",
-                        method.name());
+                refuseRunsWithoutSlots(
+                        method,
+                        "it mixes fixed times with other schedules, such as fixedDelay or a different initialDelay",
+                        "split it into two methods");
             } else {
                 schedules.put(method, schedule);
             }
@@ -101,11 +98,11 @@ public final class JobFactory {
         List<LeaderOnlyMethod> named = new ArrayList<>();
         schedules.keySet().forEach(method -> {
             if (store == null && !method.annotation().exactlyOnce()) {
-                LOG.warn(
-                        "{} misses a run if the leader fails at that moment, because there is no store to record"
-                                + " its runs. To have missed runs caught up, give the application a DataSource or set"
-                                + " regente.slots",
-                        method.name());
+                refuseRunsWithoutSlots(
+                        method,
+                        "there is no store to record its runs",
+                        "give the application a DataSource or a SlotStore bean, or set regente.slots if all instances"
+                                + " run on one machine. If the times of the runs do not matter, use fixedDelay");
             } else {
                 // Reuse the earlier name if the bean was destroyed and has been created again.
                 method.setName(names.computeIfAbsent(method.description(), any -> reserveName(method, all)));
@@ -125,6 +122,17 @@ public final class JobFactory {
                         && (settings.usesLeaseStore() || method.group() != groups.mainGroup()))
                 .forEach(this::addLock);
         hasCreatedStartupJobs = true;
+    }
+
+    /** Fails startup unless the method is not scheduled here, or no other instance can lead. */
+    private void refuseRunsWithoutSlots(LeaderOnlyMethod method, String cause, String remedy) {
+        if (method.isScheduled()
+                && findElectionConfig()
+                        .filter(JobFactory::mayHaveOtherInstances)
+                        .isPresent()) {
+            throw new SettingException(
+                    method.name() + " could miss or repeat a run when the leader changes, because " + cause, remedy);
+        }
     }
 
     /** Returns the settings of the application's election, or empty if that is a fake or a mock. */
@@ -186,12 +194,6 @@ public final class JobFactory {
                         store,
                         (slot, token) ->
                                 method.runSlot(slot, token, () -> method.invokeFromJob(MethodInvocation::proceed)));
-        if (method.isAsync()) {
-            LOG.warn(
-                    "{} is @Async, so a run counts as done as soon as it has started, and a shutdown does not"
-                            + " wait for it. Remove @Async: the scheduler has threads of its own",
-                    method.name());
-        }
         // The election of a group has another cluster name than its application.
         findElectionConfig().ifPresent(config -> job.ownedBy(settings.distinctName(config.cluster())));
         JobGroup group = method.group();

@@ -25,8 +25,6 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.util.ReflectionUtils;
 
@@ -124,11 +122,6 @@ public final class LeaderOnlyMethod {
     /** Returns a unique description for messages, which names the class, the method and the bean. */
     String description() {
         return target.getClass().getName() + "." + method.getName() + " of the bean '" + beanName + "'";
-    }
-
-    boolean isAsync() {
-        return AnnotatedElementUtils.hasAnnotation(method, Async.class)
-                || AnnotatedElementUtils.hasAnnotation(target.getClass(), Async.class);
     }
 
     /** Returns whether {@code other} is the same method of the same bean, even if the bean has been recreated. */
