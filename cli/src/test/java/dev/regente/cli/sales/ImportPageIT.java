@@ -123,6 +123,32 @@ class ImportPageIT extends PagesFixture {
     }
 
     @Test
+    void encodingAndMissingDatesAreAskedAboutOnce() throws Exception {
+        // The return keeps the total that the other tests expect.
+        String text =
+                "Loja;Vendedor;Descrição;Valor\nmartins-1;45678901234;Pão;%1$d,00\nmartins-1;45678901234;Pão;-%1$d,00\n";
+        openImport();
+        Path first = Files.write(directory.resolve("dos.csv"), text.formatted(3).getBytes("IBM850"));
+        browser.find("#import-file").sendKeys(first.toString());
+
+        browser.awaitText("#import .doubt", "Em qual codificação", "Descrição IBM850");
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+        press("[data-answer='encoding=IBM850']");
+        browser.awaitText("#import .doubt", "O arquivo não tem datas");
+        press("[data-answer='today']");
+        browser.awaitText("#import .found", "dos.csv");
+        press("#import-record");
+        browser.awaitText("#import-status", "Vendas registradas: 2");
+
+        Path second =
+                Files.write(directory.resolve("next.csv"), text.formatted(4).getBytes("IBM850"));
+        browser.await("document.getElementById('import-file').disabled === false");
+        browser.find("#import-file").sendKeys(second.toString());
+        browser.awaitText("#import", "next.csv: 2 vendas", "IBM850, por exemplo: Pão");
+        assertThat(browser.drainConsoleErrors()).isEmpty();
+    }
+
+    @Test
     void lineThatLooksRecordedIsShownWithTheQuestion() throws Exception {
         String sale = "id;Loja;Vendedor;Created (UTC);Valor\n%s;martins-1;45678901234;2024-05-%s;45,00\n";
         openImport();
@@ -257,7 +283,7 @@ class ImportPageIT extends PagesFixture {
     @Test
     void amountBesideAQuantityHasANoteThatLeadsToTheOtherSum() throws Exception {
         openImport();
-        upload("items.csv", "Loja;Vendedor;Quantidade;Valor\nmartins-1;45678901234;100;12,50\n");
+        upload("items.csv", "Loja;Vendedor;Quantidade;Valor;Data\nmartins-1;45678901234;100;12,50;13/03/2024\n");
         browser.awaitText("#import", "Se Valor for o preço de uma unidade", "1.250,00");
         browser.awaitText("#import .found", "12,50");
 

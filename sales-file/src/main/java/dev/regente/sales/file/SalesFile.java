@@ -23,6 +23,7 @@ import dev.regente.sales.table.TableFile;
 import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -462,18 +463,37 @@ public final class SalesFile {
      * @param name the name of the file, as it is shown to users
      * @return whether this file was imported before, perhaps in part
      */
-    <E extends Exception> boolean chooseIdSchemeAndDetectReimport(RecordedSales<E> recorded, String name) throws E {
-        for (SaleIdGenerator each : idGenerators) {
+    <E extends Exception> boolean chooseIdSchemeAndDetectReimport(RecordedSales<E> recorded, String name)
+            throws E, IOException {
+        List<SaleIdGenerator> candidates = new ArrayList<>(idGenerators);
+        candidates.addAll(generateIdsOfGuessedEncoding());
+        for (SaleIdGenerator each : candidates) {
             useIdGenerator(each);
             if (chooseDigestAndDetectReimport(recorded, name)) {
                 return true;
             }
         }
-        if (idGenerators.size() > 1) {
+        if (candidates.size() > 1) {
             useIdGenerator(idGenerators.get(0));
             chooseDigestAndDetectReimport(recorded, name);
         }
         return false;
+    }
+
+    /** Releases up to 0.14 may have taken a file for Windows-1252, and generated its ids from the garbled text. */
+    private List<SaleIdGenerator> generateIdsOfGuessedEncoding() throws IOException {
+        Charset guessed = Charset.forName("windows-1252");
+        if (file.namedEncoding().filter(named -> !named.equals(guessed)).isEmpty()) {
+            return List.of();
+        }
+        try {
+            SalesFile garbled = open(content, options.withEncoding(guessed), catalog);
+            garbled.<SaleVisitor<RuntimeException>>checkAndDetectFormat(() -> row -> {});
+            return garbled.idGenerators;
+        } catch (UnusableFileException e) {
+            content.limits().checkDeadline();
+            return List.of(); // those releases have refused it too
+        }
     }
 
     private <E extends Exception> boolean chooseDigestAndDetectReimport(RecordedSales<E> recorded, String name)

@@ -46,6 +46,11 @@ public final class AmountParser {
 
     private static final Pattern TAIL = Pattern.compile(".*([.,])\\d{1,2}");
 
+    /** A number with four or more decimals, whose point cannot separate thousands. */
+    private static final Pattern EXACT = Pattern.compile("-?\\d{1,8}\\.\\d{4,40}");
+
+    private static final int EXACT_DECIMALS = 4;
+
     private AmountParser() {}
 
     /**
@@ -84,9 +89,19 @@ public final class AmountParser {
      */
     public static Optional<BigDecimal> parseQuantity(String written, Decimals decimals) {
         char separator = decimals == Decimals.COMMA ? ',' : '.';
-        boolean isWeight = written.matches("-?0[.,]\\d{3}")
+        boolean isWeight = written.matches("-?0[.,]\\d{3}|-?[1-9]\\d{0,2}[.]\\d{2}[1-9]0")
                 || (decimals != Decimals.UNKNOWN && written.matches("-?\\d{1,3}[" + separator + "]\\d{3}"));
         return isWeight ? Optional.of(new BigDecimal(written.replace(',', '.'))) : parse(written, decimals);
+    }
+
+    /** Writes a number that has fractions of a cent so that no decimal separator of a file can change its meaning. */
+    public static String formatExact(BigDecimal number) {
+        return number.setScale(Math.max(EXACT_DECIMALS, number.scale())).toPlainString();
+    }
+
+    /** Parses a number as {@link #formatExact} writes it. */
+    public static Optional<BigDecimal> parseExact(String written) {
+        return EXACT.matcher(written).matches() ? Optional.of(new BigDecimal(written)) : Optional.empty();
     }
 
     /**

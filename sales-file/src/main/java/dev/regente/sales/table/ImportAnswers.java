@@ -1,5 +1,6 @@
 package dev.regente.sales.table;
 
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,10 @@ public final class ImportAnswers {
      */
     public static final String GUESS = "guess";
 
+    /** The answer that the lines of a file without dates are sales of the day on which it is imported. */
+    public static final String TODAY = "today";
+
+    private static final String ENCODING = "encoding";
     private static final int MAX_ANSWERS = 500;
     private static final int MAX_LENGTH = 100;
     private static final String IGNORE = "ignore";
@@ -154,7 +159,14 @@ public final class ImportAnswers {
                 all.put("currency", new Answer(text, AmountParser.normalizeCurrency(argument)));
             }
             case "day-first", "month-first" -> all.put("days", new Answer(parts[0], parts[0]));
-            case GUESS -> all.put(GUESS, new Answer(GUESS, ""));
+            case ENCODING -> {
+                requireValidSyntax(
+                        argument.matches("\\p{Alnum}[\\w.:+-]*") && Charset.isSupported(argument),
+                        text,
+                        "an encoding, such as windows-1252");
+                all.put(ENCODING, new Answer(text, argument));
+            }
+            case GUESS, TODAY -> all.put(parts[0], new Answer(parts[0], ""));
             default -> throw new IllegalArgumentException("'" + toDisplayText(text) + "' is not a known import option");
         }
     }
@@ -198,6 +210,10 @@ public final class ImportAnswers {
      */
     public static String formatUnitPriceAnswer(String label) {
         return "column=" + UNIT_PRICE + "=" + label;
+    }
+
+    public static String formatEncodingAnswer(Charset encoding) {
+        return ENCODING + "=" + encoding.name();
     }
 
     /** Returns the store to which the user mapped a name in the file, or the name itself if there is no mapping. */
@@ -278,6 +294,16 @@ public final class ImportAnswers {
     public Optional<ParsedDate.Order> dateOrder() {
         return findArgument("days")
                 .map(text -> text.equals("day-first") ? ParsedDate.Order.DAY_FIRST : ParsedDate.Order.MONTH_FIRST);
+    }
+
+    /** Returns the encoding that the user gave for texts that are not in Unicode. */
+    public Optional<Charset> encoding() {
+        return findArgument(ENCODING).map(Charset::forName);
+    }
+
+    /** Returns whether the user gave the answer {@link #TODAY}. */
+    public boolean allowsToday() {
+        return byQuestion.containsKey(TODAY);
     }
 
     /** Returns whether the user turned off all questions with the answer {@link #GUESS}. */

@@ -25,6 +25,10 @@ public record ImportQuestion(Kind kind, String column, boolean stops, List<Choic
         ORDER,
         /** Whether amounts are in another currency; each choice is a currency. */
         CURRENCY,
+        /** Which encoding a text has; each choice is one of its words in some encoding, without lines or a sum. */
+        ENCODING,
+        /** Whether the lines of a file without dates are sales of today; the only choice is today's date. */
+        DATE,
         /** Which stores are meant by names that the servers do not know; each choice is a name. */
         STORE,
         /**

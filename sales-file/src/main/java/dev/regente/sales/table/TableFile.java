@@ -53,7 +53,7 @@ public final class TableFile {
      *
      * @param requiredFields the columns that the table must have
      * @param sheet the sheet of a workbook, by name or number, or null for the first sheet
-     * @param charset the encoding of a text file, or null to detect it
+     * @param charset the encoding of a text file, or null to take it from the file or the answers
      * @param renamed replacement headings by original heading; they determine the roles (amount, date and so on) of
      *     their columns
      * @param answers the import options that say what the columns mean
@@ -79,10 +79,29 @@ public final class TableFile {
             chooseSheet(sheet);
         } else {
             rejectOtherFormats(start);
-            this.charset = charset != null ? charset : EncodingDetector.detectCharset(content, start);
+            TextEncoding encoding = TextEncoding.of(
+                    content,
+                    start,
+                    charset != null ? charset : answers.encoding().orElse(null));
+            this.charset = encoding.charset();
             hasByteOrderMark = start[0] == (byte) 0xEF;
+            if (encoding.question().isPresent()) {
+                throw createEncodingError(encoding.question().get());
+            }
             chooseSeparator();
         }
+    }
+
+    /** The error has the headings, as far as they can be read, because a saved layout may have the answer. */
+    private UnusableFileException createEncodingError(ImportQuestion question) throws IOException {
+        try {
+            chooseSeparator();
+        } catch (UnusableFileException e) {
+            columns = e.columns().orElse(null);
+        }
+        return new UnusableFileException(UnusableFileException.NO_ENCODING)
+                .withColumns(columns)
+                .withQuestions(List.of(question));
     }
 
     private byte[] readFirstBytes() throws IOException {
@@ -371,7 +390,7 @@ public final class TableFile {
                         new InputStreamReader(content.open(), charset),
                         content.limits(),
                         separator,
-                        columns == null ? 0 : columns.width(),
+                        columns,
                         columns == null ? "" : headerText);
     }
 
@@ -398,11 +417,9 @@ public final class TableFile {
         return summaryLine;
     }
 
-    /** Returns the name of the encoding if it was guessed and may be wrong, and empty otherwise. */
-    public Optional<String> guessedEncoding() {
-        return EncodingDetector.WINDOWS_1252.equals(charset)
-                ? Optional.of(charset.displayName(Locale.ROOT))
-                : Optional.empty();
+    /** Returns the encoding of a text file if only the user's answer vouches for it, because it is not Unicode. */
+    public Optional<Charset> namedEncoding() {
+        return Optional.ofNullable(charset).filter(named -> !named.name().startsWith("UTF-"));
     }
 
     /** Returns the selected sheet if the workbook has several. */

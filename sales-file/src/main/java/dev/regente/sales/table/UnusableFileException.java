@@ -21,6 +21,12 @@ public final class UnusableFileException extends IOException {
     /** The message key if no columns were recognized because each line is quoted as a whole. */
     static final String QUOTED_LINES = "file-quoted-lines";
 
+    /** The error code if the user must name the encoding of a text. The error has the question. */
+    public static final String NO_ENCODING = "file-encoding";
+
+    /** The message key if the text is not valid in the encoding that it or the user has named. */
+    static final String WRONG_ENCODING = "file-encoding-wrong";
+
     /** The message key if two columns have headings for the same role. */
     static final String SAME_ROLE = "file-columns";
 

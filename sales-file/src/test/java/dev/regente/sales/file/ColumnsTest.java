@@ -11,7 +11,6 @@ import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.file.model.StoreAndSellerCatalog;
 import dev.regente.sales.table.FileContent;
 import dev.regente.sales.table.FileReadLimits;
-import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.SaleField;
 import dev.regente.sales.table.UnusableFileException;
 import java.io.IOException;
@@ -35,7 +34,7 @@ class ColumnsTest {
     /** Checks a file as a manager. A slash between spaces separates its lines. */
     private static Upload check(String text, String store, String seller, String... answers) throws IOException {
         ImportOptions options = new ImportOptions(
-                null, null, null, store, seller, SHOP, SHOP, Map.of(), ImportAnswers.NONE.withAdded(List.of(answers)));
+                null, null, null, store, seller, SHOP, SHOP, Map.of(), Upload.TODAY.withAdded(List.of(answers)));
         byte[] bytes = (text.replace(" / ", "\n") + "\n").getBytes(UTF_8);
         SalesFile file = SalesFile.open(FileContent.of(bytes, FileReadLimits.forLocalFile()), options, CATALOG);
         return new Upload(file, file.checkAndDetectFormat(() -> new FileSummary(LocalDate.MAX, true, lines -> {})));

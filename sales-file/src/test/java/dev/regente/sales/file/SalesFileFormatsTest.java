@@ -114,17 +114,6 @@ class SalesFileFormatsTest {
         assertThat(read.notes).contains("total");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "windows-1252", "UTF-16", "UTF-16LE", "UTF-16BE"})
-    void encodingIsDetected(String name) throws Exception {
-        ReadSales read =
-                read("loja;data;valor;vendedor;produto/Praça Sul;2.11.2026;5,00;Zé;Fogão", Charset.forName(name));
-
-        assertThat(read.sales).containsExactly("2026-11-02 sul 01234567890 5.00");
-        assertThat(read.texts).containsExactly("Fogão|null");
-        assertThat(read.notes.contains("encoding")).as("a guess is told").isEqualTo(name.startsWith("windows"));
-    }
-
     @Test
     void idsDamagedBySpreadsheetAreRestoredAndTextsAreKept() throws Exception {
         ReadSales read = read(

@@ -20,10 +20,12 @@ record Upload(SalesFile file, FileSummary summary) {
     static final StoreAndSellerCatalog STORES = StoreAndSellerCatalog.of(
             List.of(new CatalogEntry("centro", "Loja do Centro"), new CatalogEntry("sul", "Praça Sul")), List.of());
 
+    static final ImportAnswers TODAY = ImportAnswers.NONE.withAdded(List.of(ImportAnswers.TODAY));
     static final ImportOptions HINTS = new ImportOptions(null, null, null, "centro", null);
 
+    /** A file without dates has sales of today. */
     static Upload check(byte[] bytes, List<String> answers) throws IOException {
-        return check(bytes, HINTS.withAnswers(ImportAnswers.NONE.withAdded(answers)));
+        return check(bytes, HINTS.withAnswers(TODAY.withAdded(answers)));
     }
 
     /** The deadline only ends a test that hangs. */

@@ -36,7 +36,8 @@ record WholeFile(String header, List<SaleRow> rows, List<BadLine> bad) {
                 // not needed here
             }
         };
-        SalesFile file = SalesFile.open(path, ImportOptions.NONE, StoreAndSellerCatalog.acceptingAll());
+        SalesFile file = SalesFile.open(
+                path, ImportOptions.NONE.withAnswers(Upload.TODAY), StoreAndSellerCatalog.acceptingAll());
         file.checkAndDetectFormat(() -> visitor);
         found.rows.clear();
         found.bad.clear();

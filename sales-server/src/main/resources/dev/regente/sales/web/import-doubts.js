@@ -3,7 +3,7 @@
 
 import { make } from './dom.js';
 import { device } from './storage.js';
-import { money, number, say } from './words.js';
+import { day, money, number, say } from './words.js';
 
 const plain = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').replace(/\s+/g, ' ').trim().toLowerCase();
 const keyOf = (headings) => 'regente.layout.' + headings.map(plain).join('\n').trimEnd();
@@ -33,13 +33,21 @@ function table(id, title, choices, name, buttons) {
       make('table', {}, make('thead', {}, make('tr', {}, ...heads)), make('tbody', {}, ...choices.map(row)))));
 }
 
+/** Shows one word of the file in each encoding, with a button that chooses that encoding. */
+function encodings(choices, disabled, onAnswer) {
+  const button = (answer) => make('button', { type: 'button', class: 'small', disabled, 'data-answer': answer, onclick: () => onAnswer(answer) }, answer.split('=')[1]);
+  return make('div', { class: 'doubt' }, make('h3', {}, say('import.doubt.encoding')),
+    make('ul', {}, ...choices.map(({ text, answers }) => make('li', {}, text + ' ', ...answers.map(button)))));
+}
+
 /** Returns an element for each question; its buttons call `onAnswer` with their answer. */
 export function questions(doubts, disabled, onAnswer) {
   return doubts.map(({ kind, column, choices }, index) => {
-    const name = ({ text }) => (kind === 'order' ? say('import.doubt.' + text) : text || say('import.no-value'));
+    if (kind === 'encoding') return encodings(choices, disabled, onAnswer);
+    const name = ({ text }) => (kind === 'date' ? day(text) : kind === 'order' ? say('import.doubt.' + text) : text || say('import.no-value'));
     const buttons = (choice) => choice.answers.map((answer) => make('button', { type: 'button', class: 'small', disabled, 'data-answer': answer,
       'aria-label': `${name(choice)}: ${verb(answer)}`, onclick: () => onAnswer(answer) }, verb(answer)));
-    return table('import-doubt-' + index, say('import.doubt.' + (column === '' ? 'stated-currency' : kind), column), choices, name, buttons);
+    return table('import-doubt-' + index, say('import.doubt.' + (kind === 'currency' && column === '' ? 'stated-currency' : kind), column), choices, name, buttons);
   });
 }
 

@@ -157,7 +157,7 @@ class ImportRoutesIT {
 
     @Test
     void managerChoosesSeller() {
-        String file = "loja;valor/martins-1;5,00";
+        String file = "loja;data;valor/martins-1;2026-01-20;5,00";
 
         assertThat(preview(manager, "", file).at("/unusable/reason").asText()).isEqualTo("file-seller");
         JsonNode read = preview(manager, "&seller=" + HttpFixture.JOAO, file);
@@ -239,6 +239,26 @@ class ImportRoutesIT {
                         .path("reason")
                         .asText())
                 .isEqualTo("recorded-again");
+    }
+
+    @Test
+    void oldPageGetsNoQuestionThatItCannotShow() {
+        byte[] text = "loja;data;valor;produto\nmartins-1;2025-09-01;5,00;Pão\n".getBytes(StandardCharsets.ISO_8859_1);
+
+        assertThat(preview(seller, "&deviceZone=UTC&otherDays=new", text)
+                        .at("/doubts/0/choices/0/text")
+                        .asText())
+                .isEqualTo("Pão");
+        assertThat(preview(seller, "&deviceZone=UTC", text).path("doubts")).isEmpty();
+        assertThat(preview(seller, "&deviceZone=UTC&encoding=windows-1252", text)
+                        .at("/batches/0/sales/0/product")
+                        .asText())
+                .isEqualTo("Pão");
+        assertThat(preview(seller, "", "loja;valor/martins-1;5,00")
+                        .at("/doubts/0/kind")
+                        .asText())
+                .isEqualTo("date");
+        assertThat(postAsOldPage("", "loja;valor/martins-1;5,00").status()).isEqualTo(409);
     }
 
     private static HttpFixture.Answer postAsOldPage(String parameters, String file) {

@@ -1,6 +1,7 @@
 package dev.regente.sales.client.controller;
 
 import dev.regente.sales.table.ImportAnswers;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -56,6 +57,15 @@ final class ImportAnswerOptions {
     @Option(names = "--each-line", description = "Count the amount of every line, even if it repeats within an order.")
     private boolean eachLine;
 
+    @Option(names = "--today", description = "Record the lines of a file without dates as sales of today.")
+    private boolean today;
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The encoding of a CSV file that is not in UTF-8 or marked UTF-16, such as windows-1252.")
+    private Charset encoding;
+
     @Option(
             names = "--currency",
             paramLabel = "CODE",
@@ -101,6 +111,12 @@ final class ImportAnswerOptions {
         }
         if (currency != null) {
             texts.add("currency=" + currency);
+        }
+        if (today) {
+            texts.add(ImportAnswers.TODAY);
+        }
+        if (encoding != null) {
+            texts.add(ImportAnswers.formatEncodingAnswer(encoding));
         }
         if (guess) {
             texts.add(ImportAnswers.GUESS);

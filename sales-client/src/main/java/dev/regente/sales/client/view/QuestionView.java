@@ -39,7 +39,8 @@ public record QuestionView(LocalizedMessages texts) {
     /** Formats a question and its choices as lines of text. */
     public List<String> formatQuestion(ImportQuestion question) {
         List<String> lines = new ArrayList<>();
-        String kind = question.column().isEmpty()
+        String kind = question.kind() == ImportQuestion.Kind.CURRENCY
+                        && question.column().isEmpty()
                 ? "stated-currency"
                 : question.kind().lowerCaseName();
         lines.add(texts.formatMessage("import.doubt." + kind, question.column()));
@@ -50,7 +51,7 @@ public record QuestionView(LocalizedMessages texts) {
             String options = choice.answers().stream()
                     .map(QuestionView::formatAsOption)
                     .collect(Collectors.joining(" " + texts.formatMessage("import.doubt.or") + " "));
-            lines.add("  " + formatTotal(name, choice));
+            lines.add("  " + (question.kind() == ImportQuestion.Kind.ENCODING ? name : formatTotal(name, choice)));
             if (!options.isEmpty()) {
                 lines.add("      " + options);
             }

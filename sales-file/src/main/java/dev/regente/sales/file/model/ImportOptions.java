@@ -11,7 +11,7 @@ import java.util.Map;
  * The user's options for reading a file of sales. If an option is null, its value is detected from the file.
  *
  * @param sheet the sheet of a workbook, by name or number
- * @param encoding the character encoding of a text file
+ * @param encoding the character encoding of a text file that is not in Unicode
  * @param order the order of day and month in a date such as 02/11/2026
  * @param store the default store for lines that name no store
  * @param seller the default seller for lines that name no seller
@@ -56,6 +56,10 @@ public record ImportOptions(
 
     public ImportOptions withZone(ZoneId shop) {
         return new ImportOptions(sheet, encoding, order, store, seller, shop, deviceZone, renamed, answers);
+    }
+
+    public ImportOptions withEncoding(Charset other) {
+        return new ImportOptions(sheet, other, order, store, seller, zone, deviceZone, renamed, answers);
     }
 
     public ImportOptions withStore(String id) {

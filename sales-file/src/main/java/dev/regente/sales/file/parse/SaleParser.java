@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +62,10 @@ public final class SaleParser {
     /** Fields with free text, which may legitimately look like an amount, such as a note of the change given. */
     private static final Set<SaleField> FREE_TEXT_FIELDS = Set.of(SaleField.PRODUCT, SaleField.NOTE);
 
+    /** Fields that only describe a sale, so that no total depends on them. */
+    private static final Set<SaleField> DESCRIPTIVE_FIELDS =
+            Set.of(SaleField.PRODUCT, SaleField.NOTE, SaleField.PAYMENT, SaleField.CUSTOMER);
+
     private static final Pattern EXPONENT = Pattern.compile("(\\d)[.,](\\d+)[eE]\\+(\\d{1,2})");
 
     /**
@@ -82,6 +87,10 @@ public final class SaleParser {
     private final CellValueCache<String> currencies = new CellValueCache<>(AmountParser::normalizeCurrency);
 
     private final EntryClassifier kinds;
+
+    /** The columns of a workbook in which a formula must have a result. */
+    private final List<Integer> calculatedColumns;
+
     private Table.Line line;
 
     /** The date of this line as it is written, or that of the nearest line above which has one. */
@@ -107,6 +116,14 @@ public final class SaleParser {
         this.options = options;
         latestDate = LocalDate.now(options.zone()).plusDays(1);
         kinds = new EntryClassifier(columns);
+        calculatedColumns = IntStream.range(
+                        0, file.isWorkbook() ? columns.header().size() : 0)
+                .filter(index -> columns.fieldAt(index)
+                                .filter(field -> !DESCRIPTIVE_FIELDS.contains(field))
+                                .isPresent()
+                        || (columns.hasUnitPrices() && index == columns.findQuantityColumn()))
+                .boxed()
+                .toList();
         meanings = new CellValueRules(columns, options.answers());
         currency = options.answers().skipsQuestions() ? "" : options.answers().currency();
         dates = new DateReader(file);
@@ -173,6 +190,7 @@ public final class SaleParser {
                 || (remaining != null && remaining == OrderLineMerger.SKIPPED)) {
             throw createSkippedError();
         }
+        checkFormulas();
         String store = parseStore();
         BigDecimal amount = remaining == null ? parseLineAmount(format) : resolveOrderAmount(remaining, format);
         String given = fieldText(SaleField.ID);
@@ -256,6 +274,18 @@ public final class SaleParser {
                     cells.size() + " fields, not " + width
                             + " (an amount with a comma needs quotes, or semicolons between"
                             + " the fields; a text with a separator needs quotes)");
+        }
+    }
+
+    private void checkFormulas() throws InvalidLineException {
+        for (int index : calculatedColumns) {
+            String text = ColumnMapping.cellAt(line.cells(), index);
+            if (text.startsWith("=")) {
+                throw new InvalidLineException(
+                        "no-result",
+                        "the formula {} has no result: open the workbook in a spreadsheet program, recalculate it, and save it",
+                        text);
+            }
         }
     }
 
@@ -381,6 +411,7 @@ public final class SaleParser {
         if (meaning == Meaning.SKIP) {
             throw createSkippedError();
         }
+        checkFormulas();
         String written = fieldText(SaleField.AMOUNT);
         Optional<BigDecimal> read = columns.parseAmount(line.cells(), format.decimals());
         BigDecimal amount = read.orElse(BigDecimal.ZERO);
@@ -397,6 +428,16 @@ public final class SaleParser {
         }
         if (amount.signum() == 0 && OTHER_CURRENCY.matcher(written).find()) {
             throw createOtherCurrencyError(written);
+        }
+        if (amount.signum() == 0
+                && file.isWorkbook()
+                && !columns.hasUnitPrices()
+                && AmountParser.parseExact(written).isPresent()) {
+            // 1.234 may also be a thousand that a spreadsheet for another country has misread.
+            throw new InvalidLineException(
+                    "unclear-amount",
+                    "{} has fractions of a cent: correct it, or show it with two decimals to round it",
+                    written);
         }
         if (amount.signum() == 0 || (written.startsWith("00") && written.matches("00\\d+"))) {
             boolean doubtful =

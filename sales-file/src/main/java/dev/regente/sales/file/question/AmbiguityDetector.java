@@ -15,6 +15,8 @@ import dev.regente.sales.table.Table;
 import dev.regente.sales.table.TextNormalizer;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +58,7 @@ public final class AmbiguityDetector {
 
     private final ColumnMapping columns;
     private final ImportAnswers answers;
+    private final ZoneId zone;
     private final AmountColumnDetector amounts;
     private final UnknownValueDetector values;
     private final OrderTotalDetector orders;
@@ -67,6 +70,7 @@ public final class AmbiguityDetector {
 
     private final Map<String, ImportQuestion.Choice> unknownStores = new LinkedHashMap<>();
     private String statedCurrency;
+    private boolean hasUndatedSales;
     private int sales;
     private long cents;
 
@@ -74,6 +78,7 @@ public final class AmbiguityDetector {
             ColumnMapping columns, ImportOptions options, CellValueRules meanings, AmountParser.Decimals decimals) {
         this.columns = columns;
         answers = options.answers();
+        zone = options.zone();
         store = options.store();
         this.decimals = decimals;
         List<Integer> unknown = columns.unknownColumns().stream()
@@ -105,6 +110,7 @@ public final class AmbiguityDetector {
         Entry entry = new Entry(
                 line.cells(), parseWrittenCents(line.cells()), row, counted, groupKey, beginsOrder ? line.number() : 0);
         sales++;
+        hasUndatedSales |= row.date() == null;
         cents += counted;
         amounts.add(entry);
         closings.add(entry);
@@ -219,6 +225,11 @@ public final class AmbiguityDetector {
             orders.findQuestion(amounts.hasOtherMoneyColumns(), preview).ifPresent(found::add);
         }
         findStoreQuestion(preview).ifPresent(found::add);
+        if (hasUndatedSales && !answers.allowsToday()) {
+            ImportQuestion.Choice all = new ImportQuestion.Choice(
+                    LocalDate.now(zone).toString(), sales, total(), List.of(ImportAnswers.TODAY));
+            found.add(new ImportQuestion(ImportQuestion.Kind.DATE, "", true, List.of(all)));
+        }
         return found;
     }
 
