@@ -168,7 +168,9 @@ class BadUploadsIT {
                                 || answer.path("sales").asInt() == 19_000)
                         .as(file.getKey())
                         .isTrue();
-                assertThat(upload(node, text("valor\n5,00\n")).path("total").asText())
+                assertThat(upload(node, text("data;valor\n2026-03-02;5,00\n"))
+                                .path("total")
+                                .asText())
                         .as("after " + file.getKey())
                         .isEqualTo("5.00");
             }
@@ -184,7 +186,9 @@ class BadUploadsIT {
 
             selling.set(false);
             for (int node = 1; node <= 3; node++) {
-                assertThat(upload(node, text("valor\n5,00\n")).path("total").asText())
+                assertThat(upload(node, text("data;valor\n2026-03-02;5,00\n"))
+                                .path("total")
+                                .asText())
                         .isEqualTo("5.00");
             }
             for (UUID id : sold.get()) {

@@ -72,7 +72,7 @@ class DroppedDetailsIT {
         assertThat(export(day))
                 .filteredOn(line -> line.contains(",no,"))
                 .map(line -> line.split(TestShop.SELLER + ",", -1)[1])
-                .containsExactlyInAnyOrder("10.00,,,no,pix,C-1,", "20.00,,,no,cash,C-2,", "30.00,,,no,,,");
+                .containsExactlyInAnyOrder("10.00,,,no,pix,C-1,,BRL", "20.00,,,no,cash,C-2,,BRL", "30.00,,,no,,,,BRL");
         assertThat(sales("imports")).contains(day + ".csv");
     }
 

@@ -20,7 +20,8 @@ import picocli.CommandLine;
 
 /** {@code regente sales import --by-id} against real servers. Each test has sales of its own days. */
 class ImportByIdIT {
-    private static final String HEADER = "id,date,store,seller,amount,product,note,voided,payment,customer,original";
+    private static final String HEADER =
+            "id,date,store,seller,amount,product,note,voided,payment,customer,original,currency";
 
     @TempDir
     private static Path directory;
@@ -68,7 +69,7 @@ class ImportByIdIT {
     }
 
     private static String sale(String id, String day, String amount, String voided) {
-        return id + "," + day + ",martins-1,45678901234," + amount + ",,," + voided + ",,,";
+        return id + "," + day + ",martins-1,45678901234," + amount + ",,," + voided + ",,,,BRL";
     }
 
     @Test
@@ -89,11 +90,11 @@ class ImportByIdIT {
     @Test
     void everyFieldComesBackAsItWasExported() throws Exception {
         List<String> lines = new ArrayList<>(List.of(
-                "007,2021-03-02,martins-1,45678901234,1234.50,\"Total, \"\"big\"\"\",'=1+1,no,Pix,João; Maria,",
-                "1e5,2021-03-02,martins-1,45678901234,-4.00,,,no,,,007"));
+                "007,2021-03-02,martins-1,45678901234,1234.50,\"Total, \"\"big\"\"\",'=1+1,no,Pix,João; Maria,,BRL",
+                "1e5,2021-03-02,martins-1,45678901234,-4.00,,,no,,,007,BRL"));
         for (int n = 0; n < 120; n++) {
             lines.add("long" + n + ",2021-03-02,martins-1,45678901234,1.00," + "茶".repeat(100) + "," + "茶".repeat(200)
-                    + ",no,," + "茶".repeat(100) + ",");
+                    + ",no,," + "茶".repeat(100) + ",,BRL");
         }
         merge(0, lines);
         assertThat(exported("2021-03-02")).containsExactlyInAnyOrderElementsOf(lines);
@@ -129,13 +130,23 @@ class ImportByIdIT {
                         sale("b6", day, "6.00", "no"));
     }
 
+    @Test
+    void exportInAnotherCurrencyIsRefusedAndOneThatNamesNoneIsRead() throws Exception {
+        String line = sale("e1", "2021-03-06", "1.00", "no");
+        Path older = Files.writeString(
+                directory.resolve("older.csv"), (HEADER + "\n" + line).replaceAll(",(currency|BRL)", ""));
+
+        assertThat(merge(1, List.of(line.replace("BRL", "EUR")))).contains("its amounts are in EUR");
+        assertThat(sales(0, "import", older.toString(), "--by-id")).contains("1 recorded");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "c2,2021-03-05,martins-1,45678901234,1",
-                "c2,05/03/2021,martins-1,45678901234,1.00,,,no,,,",
-                ",2021-03-05,martins-1,45678901234,1.00,,,no,,,",
-                "c2,2021-03-05,martins-1,45678901234,1.00,\"open,,no,,,"
+                "c2,05/03/2021,martins-1,45678901234,1.00,,,no,,,,BRL",
+                ",2021-03-05,martins-1,45678901234,1.00,,,no,,,,BRL",
+                "c2,2021-03-05,martins-1,45678901234,1.00,\"open,,no,,,,BRL"
             })
     void nothingOfADamagedFileIsRecorded(String line) throws Exception {
         assertThat(merge(1, List.of(sale("c1", "2021-03-05", "1.00", "no"), line)))

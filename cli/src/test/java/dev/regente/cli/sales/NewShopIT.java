@@ -50,7 +50,8 @@ class NewShopIT extends PagesFixture {
     void managerIsLedToFirstStoreAndSellerAndImportsWithoutStoreColumn() throws Exception {
         List<Integer> ports = FreePorts.find(2);
         String http = "127.0.0.1:" + ports.get(0);
-        List<String> node = server("--id 1 --no-rehearsal --peers 1=127.0.0.1:" + ports.get(1) + " --http " + http);
+        List<String> node =
+                server("--id 1 --currency eur --no-rehearsal --peers 1=127.0.0.1:" + ports.get(1) + " --http " + http);
         try (ProcessCluster servers = new ProcessCluster(directory, 1, id -> node)) {
             servers.startAll();
             RealCluster.await(
@@ -96,6 +97,12 @@ class NewShopIT extends PagesFixture {
             Path file = Files.writeString(directory.resolve("day.csv"), "Data;Vendedor;Valor\n13/03/2024;Ana;12,50\n");
             browser.find("#import-file").sendKeys(file.toString());
             browser.awaitText("#import", "Padaria Sul: 1 venda", "12,50");
+            assertThat(browser.readText("#import .found")).contains("€").doesNotContain("R$");
+            assertThat(client.currency()).hasToString("EUR");
+            Path reais = Files.writeString(
+                    directory.resolve("reais.csv"), "Data;Vendedor;Valor (R$)\n13/03/2024;Ana;12,50\n");
+            browser.find("#import-file").sendKeys(reais.toString());
+            browser.awaitText("#import .error", "Os valores estão em R$, mas a moeda da loja é EUR");
             assertThat(browser.drainConsoleErrors()).isEmpty();
         }
     }

@@ -34,6 +34,7 @@ final class FakeNode implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Rule> rules = new ArrayList<>();
     private final List<Asked> asked = new ArrayList<>();
+    private volatile String currency = "BRL";
 
     private volatile BooleanSupplier mayReply = () -> true;
 
@@ -116,6 +117,10 @@ final class FakeNode implements AutoCloseable {
                 .orElse(null);
     }
 
+    void setCurrency(String code) {
+        currency = code;
+    }
+
     synchronized List<Asked> asked() {
         return List.copyOf(asked);
     }
@@ -157,6 +162,7 @@ final class FakeNode implements AutoCloseable {
             exchange.close();
             return;
         }
+        exchange.getResponseHeaders().add("Regente-Currency", currency);
         if (reply.location() != null) {
             exchange.getResponseHeaders().add("Location", reply.location());
         }

@@ -32,8 +32,8 @@ public final class SalesExportReader implements Closeable {
     /** The maximum line length in characters, which is several times that of any exported line. */
     private static final int MAX_LINE = 8192;
 
-    /** The sale on one line of the file, and whether that sale was voided. */
-    public record Entry(SaleRow sale, boolean voided) {}
+    /** The sale on one line of the file, whether that sale was voided, and its currency, which is null in older exports. */
+    public record Entry(SaleRow sale, boolean voided, String currency) {}
 
     /** Thrown if a line is not in the export format. */
     public static final class NotAnExportException extends IOException {
@@ -127,7 +127,7 @@ public final class SalesExportReader implements Closeable {
                 text,
                 new SaleDetails(
                         amount.startsWith("-"), cells.get("original"), cells.get("payment"), cells.get("customer")));
-        return new Entry(sale, cells.get("voided").equals("yes"));
+        return new Entry(sale, cells.get("voided").equals("yes"), cells.get("currency"));
     }
 
     private static boolean isDate(String text) {

@@ -66,6 +66,9 @@ public final class SalesFile {
     /** The error code for a file whose ids are already used by recorded sales from another source. */
     public static final String IDS_USED = "file-ids-used";
 
+    /** The error code for a file whose title or heading says that its amounts are not in the shop's currency. */
+    public static final String OTHER_CURRENCY = "file-currency";
+
     /** The error code for a file whose sales are recorded for another store, or with other dates. */
     public static final String RECORDED_ELSEWHERE = "file-recorded-elsewhere";
 
@@ -324,8 +327,16 @@ public final class SalesFile {
             throw createIdConflictError(IDS_REPEATED, suppliedIds.repeatedId());
         }
         questions = options.answers().skipsQuestions()
-                ? List.of()
+                ? ambiguityDetector.findCurrencyQuestions()
                 : ambiguityDetector.findQuestions(preview, isAmountGiven);
+        Optional<String> other = ambiguityDetector.findOtherCurrency();
+        if (other.isPresent()
+                && questions.stream()
+                        .noneMatch(question -> question.stops() && question.kind() == ImportQuestion.Kind.AMOUNT)) {
+            throw new UnusableFileException(
+                            OTHER_CURRENCY, other.get(), options.currency().getCurrencyCode())
+                    .withColumns(file.columns());
+        }
         breakdowns = ambiguityDetector.buildBreakdowns();
         unusedColumns = pass.findUnusedColumns();
         idGenerators = pass.idGenerators();

@@ -21,9 +21,7 @@ public final class AmountParser {
         POINT
     }
 
-    /** The code of the Brazilian real, the currency in which the sales system shows all amounts. */
-    public static final String REAL = "brl";
-
+    private static final String REAL = "brl";
     private static final Pattern NAMES_OF_REAL = Pattern.compile("\\b(r\\$|(brl|reais|real)\\b)");
 
     private static final int MAX_DIGITS = 8;
@@ -144,10 +142,10 @@ public final class AmountParser {
     }
 
     /**
-     * Returns a currency name in lower case and without punctuation. All names of the Brazilian real give {@link
-     * #REAL}. A numeric ISO 4217 code gives its letter code, or an empty string if the number is not known.
+     * Returns a currency name in lower case and without punctuation. All names of the Brazilian real give
+     * {@code brl}. A numeric ISO 4217 code gives its letter code, or an empty string if the number is not known.
      */
-    public static String normalizeCurrency(String written) {
+    static String normalizeCurrency(String written) {
         String text = TextNormalizer.normalize(written);
         if (text.matches("\\d{2,3}")) {
             return Currency.getAvailableCurrencies().stream()

@@ -154,9 +154,7 @@ public final class ImportAnswers {
             }
             case EACH_LINE -> all.put(ORDERS, new Answer(EACH_LINE, ""));
             case "currency" -> {
-                requireValidSyntax(
-                        !AmountParser.normalizeCurrency(argument).isEmpty(), text, "a currency, such as USD");
-                all.put("currency", new Answer(text, AmountParser.normalizeCurrency(argument)));
+                // Layouts that were saved before 0.15 may have this answer. The servers now name the currency.
             }
             case "day-first", "month-first" -> all.put("days", new Answer(parts[0], parts[0]));
             case ENCODING -> {
@@ -283,11 +281,6 @@ public final class ImportAnswers {
     /** Returns the order number column given with {@code --once-per}. */
     public Optional<String> orderNumberColumn() {
         return findArgument(ORDERS).filter(column -> !column.isEmpty());
-    }
-
-    /** Returns the currency of the shop, as {@link AmountParser#normalizeCurrency} writes it. */
-    public String currency() {
-        return findArgument("currency").orElse(AmountParser.REAL);
     }
 
     /** Returns whether the day or the month comes first in dates, or empty if the user did not say. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The encoding of a text file. UTF-8, and UTF-16 with a byte-order mark, show themselves. No other encoding does, so the
@@ -21,11 +22,11 @@ import java.util.regex.Pattern;
  * @param question what the user must answer before any sale is read
  */
 record TextEncoding(Charset charset, Optional<ImportQuestion> question) {
-    static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
-
     /** The encodings of spreadsheets on Windows, of old tills, and of old Macs. */
-    private static final List<Charset> LIKELY =
-            List.of(WINDOWS_1252, Charset.forName("IBM850"), Charset.forName("x-MacRoman"));
+    private static final List<Charset> LIKELY = Stream.of("windows-1252", "IBM850", "x-MacRoman")
+            .filter(Charset::isSupported)
+            .map(Charset::forName)
+            .toList();
 
     // The patterns match bytes, which are read as ISO 8859-1. A byte-order mark inside joined files is no word.
     private static final Pattern NOT_ASCII = Pattern.compile("[^\\x00-\\x7F]");

@@ -128,8 +128,6 @@ class ExportsTest {
     @Test
     void guessCountsWhatIsNotKnownAsSale() throws Exception {
         assertThat(Upload.result(file(KINDS), List.of(ImportAnswers.GUESS))).isEqualTo("3 sales, 125.00");
-        assertThat(Upload.result(file("Currency,Amount/USD,5.00"), List.of(ImportAnswers.GUESS)))
-                .isEqualTo("1 sales, 5.00");
     }
 
     @Test
@@ -291,7 +289,17 @@ class ExportsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "skip=Tipo", "column=Valor", "column=price=Valor", "once-per", "currency=", "yes"})
+    @ValueSource(
+            strings = {
+                "",
+                "skip=Tipo",
+                "column=Valor",
+                "column=price=Valor",
+                "once-per",
+                "encoding=",
+                "encoding=none",
+                "yes"
+            })
     void textThatIsNoAnswerIsRefused(String text) {
         assertThatThrownBy(() -> ImportAnswers.NONE.withAdded(List.of(text)))
                 .isInstanceOf(IllegalArgumentException.class);

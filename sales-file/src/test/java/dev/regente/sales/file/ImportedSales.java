@@ -33,6 +33,9 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
     /** How many lines with an unrecorded id of their own the last import says that it leaves out. */
     int newIdCount;
 
+    /** Whether the next imports work like {@code --all}. */
+    boolean includesSimilar;
+
     @Override
     public boolean hasSale(String id) {
         return sales.containsKey(id);
@@ -150,7 +153,7 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
         newIdCount = finder.similarLines().newIdCount();
         List<String> own = imports.computeIfAbsent(finder.importId(), id -> new ArrayList<>());
         for (SaleRow row : upload.rows()) {
-            finder.selectSaleToRecord(row, false).ifPresent(sent -> {
+            finder.selectSaleToRecord(row, includesSimilar).ifPresent(sent -> {
                 Recorded sale =
                         new Recorded(sent.id(), sent.date(), sent.store(), "", sent.amount(), State.VALID, Set.of());
                 Recorded earlier = sales.putIfAbsent(sent.id(), sale);
@@ -161,7 +164,8 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
                 }
             });
         }
-        assertThat(sales).hasSize(before + finder.totalsToRecord(false).count());
+        assertThat(sales)
+                .hasSize(before + finder.totalsToRecord(includesSimilar).count());
         return finder;
     }
 

@@ -30,6 +30,7 @@ import dev.regente.sales.http.pages.PageRoutes;
 import dev.regente.sales.http.routing.CoordinatorRouter;
 import dev.regente.sales.http.routing.RequestForwarder;
 import dev.regente.sales.log.DaemonThreads;
+import dev.regente.sales.table.ShopCurrency;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
@@ -157,6 +158,7 @@ public final class SalesHttp implements AutoCloseable {
                 new SlowClientGuard(Runtime.getRuntime().maxMemory() / 4, scheduler, metrics::countDropped);
         handler = new RequestHandler(routes, slowClients, workers, metrics, exchange -> {
             services.demo().ifPresent(DemoControls::awaitResume);
+            exchange.setHeader(ShopCurrency.HEADER, services.currency().getCurrencyCode());
             if (certificate.isPresent() && !exchange.isEncrypted()) {
                 throw Problem.of(400, "needs-https", "this node serves HTTPS; use https:// instead of http://");
             }
@@ -253,7 +255,7 @@ public final class SalesHttp implements AutoCloseable {
         CatalogRoutes catalog = new CatalogRoutes(api);
         SaleRoutes sales = new SaleRoutes(services, api, metrics);
         BatchRoutes batches = new BatchRoutes(services, api);
-        ListRoutes lists = new ListRoutes(api, services.database(), workers);
+        ListRoutes lists = new ListRoutes(api, services, workers);
         ReportRoutes reports = new ReportRoutes(api, new ScannedRankings());
         routes.addNonBlockingPost("/api/sales", routing.routeIdempotentToCoordinator(sales::recordSale))
                 .addPost("/api/sales/{id}/void", routing.routeToCoordinator(sales::voidSale))

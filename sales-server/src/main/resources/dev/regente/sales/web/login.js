@@ -1,9 +1,9 @@
 // The login, and the session of the person who uses this tab.
 
 import { byId, make, retype } from './dom.js';
-import { ask, listen, poll, Refusal } from './nodes.js';
+import { ask, listen, poll, Refusal, onCurrency } from './nodes.js';
 import { tab } from './storage.js';
-import { applyWords, problem, say } from './words.js';
+import { applyWords, problem, say, learnCurrency } from './words.js';
 
 const KEY = 'regente.session';
 const PAGES = { manager: '/', seller: '/sell' };
@@ -123,6 +123,7 @@ function form() {
  */
 export function begin(own) {
   page = own;
+  onCurrency(learnCurrency);
   byId('main').prepend(form());
   applyWords(byId('login'));
   byId('logout').addEventListener('click', logOut);

@@ -55,6 +55,13 @@ export function onChange(watcher) {
   watchers.push(watcher);
 }
 
+let currencyWatcher = () => {};
+
+/** Calls the watcher with the shop's currency after each answer; with null if the node is too old to name it. */
+export function onCurrency(watcher) {
+  currencyWatcher = watcher;
+}
+
 function notifyWatchers(live) {
   for (const watcher of watchers) watcher(current, live);
 }
@@ -70,6 +77,7 @@ async function attempt(base, path, options, millis, controller = new AbortContro
   try {
     const answer = await fetch(base + path, { ...options, signal: controller.signal, cache: 'no-store', redirect: 'follow' });
     const wait = Number(answer.headers.get('Retry-After')) || 0;
+    currencyWatcher(answer.headers.get('Regente-Currency'));
     onPart();
     const parts = [];
     const reader = answer.body?.pipeThrough(new TextDecoderStream()).getReader();

@@ -99,7 +99,17 @@ const formatNumber = (options, value) => format('NumberFormat', options).format(
 
 const formatTime = (options, value) => format('DateTimeFormat', options).format(value);
 
-export const money = (text) => formatNumber({ style: 'currency', currency: 'BRL' }, Number(text));
+const CURRENCY_KEY = 'regente.currency';
+// The last visit's until a server has answered, because a seller may be offline.
+let currency = device.get(CURRENCY_KEY) ?? 'BRL';
+
+export function learnCurrency(code) {
+  if (code === currency || !/^[A-Z]{3}$/.test(code ?? '')) return;
+  currency = code;
+  device.set(CURRENCY_KEY, code);
+}
+
+export const money = (text) => formatNumber({ style: 'currency', currency, minimumFractionDigits: 2, maximumFractionDigits: 2 }, Number(text));
 
 export const number = (value, digits = 0) =>
   formatNumber({ minimumFractionDigits: digits, maximumFractionDigits: digits }, value);

@@ -14,6 +14,7 @@ import dev.regente.sales.http.node.DemoControls;
 import dev.regente.sales.http.node.RecentElectionEvents;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.LocalLog;
+import dev.regente.sales.table.ShopCurrency;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -144,6 +145,7 @@ public final class HttpFixture implements AutoCloseable {
                 log,
                 clock,
                 ZoneId.of("America/Sao_Paulo"),
+                ShopCurrency.DEFAULT,
                 Duration.ofHours(8),
                 accounts,
                 BCRYPT_COST,

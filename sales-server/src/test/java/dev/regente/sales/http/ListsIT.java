@@ -112,11 +112,11 @@ class ListsIT {
         assertThat(answer.response().body().lines())
                 .containsExactly(
                         "id,date,store,store_name,chain_name,seller,seller_name,amount,product,note,voided,void_reason"
-                                + ",payment,customer,original",
+                                + ",payment,customer,original,currency",
                         "t-1,2026-03-01,martins-1,Lojas Martins 1,LOJAS MARTINS,45678901234,Ana,1.50,"
-                                + "\"Arroz, 5 kg \"\"tipo 1\"\"\",'=1+1,no,,,,",
-                        "demo-9,2023-05-15,martins-1,Lojas Martins 1,LOJAS MARTINS,45678901234,Ana,60.00,,,no,,,,",
-                        "demo-8,2023-05-02,atakadao-leste,Atakadão Leste,ATAKADAO,34567890123,Pedro,230.00,,,no,,,,");
+                                + "\"Arroz, 5 kg \"\"tipo 1\"\"\",'=1+1,no,,,,,BRL",
+                        "demo-9,2023-05-15,martins-1,Lojas Martins 1,LOJAS MARTINS,45678901234,Ana,60.00,,,no,,,,,BRL",
+                        "demo-8,2023-05-02,atakadao-leste,Atakadão Leste,ATAKADAO,34567890123,Pedro,230.00,,,no,,,,,BRL");
         assertThat(server.get("/api/sales.csv", null).status()).isEqualTo(401);
     }
 

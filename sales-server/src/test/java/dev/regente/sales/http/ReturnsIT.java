@@ -70,7 +70,8 @@ class ReturnsIT {
                 .hasToString("[{\"name\":\"pix\",\"count\":2,\"total\":\"70.00\"}]");
         assertThat(server.get("/api/reports/customers" + day, lucas).json().path("customers"))
                 .hasToString("[{\"name\":\"Bia\",\"count\":1,\"total\":\"100.00\"}]");
-        assertThat(server.get("/api/sales.csv" + day, lucas).response().body()).contains(",-30.00,,,no,,pix,,a\r\n");
+        assertThat(server.get("/api/sales.csv" + day, lucas).response().body())
+                .contains(",-30.00,,,no,,pix,,a,BRL\r\n");
     }
 
     @Test

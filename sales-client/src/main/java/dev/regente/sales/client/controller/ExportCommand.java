@@ -102,7 +102,7 @@ public final class ExportCommand extends SalesAction {
             while (query != null) {
                 JsonNode page = client.fetchSales(query);
                 for (JsonNode sale : page.path("sales")) {
-                    out.add(sale);
+                    out.add(sale, client.currency());
                     written++;
                 }
                 query = page.hasNonNull("next")

@@ -67,12 +67,6 @@ final class ImportAnswerOptions {
     private Charset encoding;
 
     @Option(
-            names = "--currency",
-            paramLabel = "CODE",
-            description = "The currency of the shop (default: BRL). Amounts are never converted.")
-    private String currency;
-
-    @Option(
             names = "--guess",
             description = "Do not ask how to read an ambiguous file: ignore saved import options, and treat every"
                     + " unrecognized line as a sale. The imported total may be wrong.")
@@ -108,9 +102,6 @@ final class ImportAnswerOptions {
         storeNames.forEach(text -> texts.add("store-name=" + text));
         if (oncePer != null || eachLine) {
             texts.add(eachLine ? ImportAnswers.EACH_LINE : "once-per=" + oncePer);
-        }
-        if (currency != null) {
-            texts.add("currency=" + currency);
         }
         if (today) {
             texts.add(ImportAnswers.TODAY);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.client.model.ExportMerger;
 import dev.regente.sales.client.model.FailureOutcome;
+import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.file.SalesExportReader;
 import dev.regente.sales.file.model.BadLine;
@@ -41,9 +42,10 @@ final class ImportByIdAction {
      */
     void importMissingSales(boolean dryRun, boolean skipBad) throws SalesException {
         String name = TextSanitizer.sanitize(String.valueOf(file.getFileName()));
-        merge = new ExportMerger(command.options().createLoggedInClient(), name, dryRun, this::reportConflictingLine);
+        SalesClient client = command.options().createLoggedInClient();
+        merge = new ExportMerger(client, name, dryRun, this::reportConflictingLine);
         try {
-            checkFormat();
+            checkFormat(client);
             recordMissingSales();
         } catch (SalesExportReader.NotAnExportException e) {
             throw SalesException.notDone(
@@ -69,16 +71,26 @@ final class ImportByIdAction {
     }
 
     /**
-     * Checks that the whole file is in the export format. This is done before any sale is sent, so that nothing is
+     * Checks that the whole file is in the export format and the shop's currency. This is done before any sale is sent, so that nothing is
      * recorded from a damaged file.
      */
-    private void checkFormat() throws IOException {
+    private void checkFormat(SalesClient client) throws IOException, SalesException {
         if (!Files.isRegularFile(file)) {
             throw new IOException(command.texts().formatMessage("merge.no-file"));
         }
+        String shop = null;
         try (SalesExportReader sales = new SalesExportReader(file)) {
-            while (sales.readNextSale().isPresent()) {
-                // next() throws for a line that is not in the export format.
+            // Reading throws for a line that is not in the export format.
+            for (var each = sales.readNextSale(); each.isPresent(); each = sales.readNextSale()) {
+                String named = each.get().currency();
+                shop = shop == null && named != null ? client.fetchCurrency().getCurrencyCode() : shop;
+                if (named != null && !named.equals(shop)) {
+                    throw SalesException.notDone(
+                            SalesException.Kind.FILE,
+                            file.toString(),
+                            command.texts()
+                                    .formatMessage("problem.file-currency", TextSanitizer.sanitize(named), shop));
+                }
             }
         }
     }

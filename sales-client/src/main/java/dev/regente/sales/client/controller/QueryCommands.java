@@ -9,11 +9,15 @@ import dev.regente.sales.client.model.ReportQuery;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.client.view.ReportView;
+import dev.regente.sales.file.text.TextSanitizer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -177,7 +181,7 @@ public final class QueryCommands {
         @Option(
                 names = "--check",
                 description =
-                        "Exit with 1 if no coordinator is serving, or if a voter that answers gets nothing from it; for scripts and monitors.")
+                        "Exit with 1 if no coordinator is serving, if a voter that answers gets nothing from it, or if the nodes differ in their currency or time zone; for scripts and monitors.")
         private boolean check;
 
         private final ArrayNode nodes = JsonNodeFactory.instance.arrayNode();
@@ -203,7 +207,16 @@ public final class QueryCommands {
             String text = new ReportView(texts()).formatStatus(views);
             List<NodeStatus> answered =
                     views.stream().filter(NodeStatus::hasResponded).toList();
-            Optional<SalesException> problem = check ? findProblem(answered, views.size()) : Optional.empty();
+            List<SalesException> differences = Stream.of("currency", "zone")
+                    .flatMap(setting -> findDifference(answered, setting).stream())
+                    .toList();
+            for (SalesException difference : check ? List.<SalesException>of() : differences) {
+                text += System.lineSeparator() + texts().formatReason(difference);
+            }
+            Optional<SalesException> problem = check
+                    ? findProblem(answered, views.size())
+                            .or(() -> differences.stream().findFirst())
+                    : Optional.empty();
             if (problem.isPresent()) {
                 if (!options().isJsonOutput()) {
                     printLine(out(), text);
@@ -226,6 +239,22 @@ public final class QueryCommands {
                     .findFirst()
                     .map(view -> SalesException.notDone(
                             SalesException.Kind.CUT_OFF, formatId(view), formatId(coordinator.get())));
+        }
+
+        /** A node of 0.14 names neither setting, and is not compared. */
+        private static Optional<SalesException> findDifference(List<NodeStatus> answered, String setting) {
+            Map<String, String> byNode = new TreeMap<>();
+            answered.stream()
+                    .filter(view -> view.cluster().hasNonNull(setting))
+                    .forEach(view -> byNode.put(
+                            formatId(view),
+                            TextSanitizer.sanitize(view.cluster().get(setting).asText())));
+            String values = byNode.entrySet().stream()
+                    .map(node -> node.getKey() + "=" + node.getValue())
+                    .collect(Collectors.joining(", "));
+            return byNode.values().stream().distinct().count() > 1
+                    ? Optional.of(SalesException.notDone(SalesException.Kind.SETTINGS_DIFFER, "--" + setting, values))
+                    : Optional.empty();
         }
 
         private static String formatId(NodeStatus view) {

@@ -10,6 +10,7 @@ import dev.regente.sales.client.model.TrustedNodes;
 import dev.regente.sales.client.view.LocalizedMessages;
 import dev.regente.sales.client.view.SystemTerminal;
 import dev.regente.sales.client.view.Terminal;
+import dev.regente.sales.table.ShopCurrency;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -88,6 +89,9 @@ public final class SalesOptions {
 
     private Terminal terminal;
 
+    /** The client whose servers say in which currency amounts are shown, or null. */
+    private SalesClient lastClient;
+
     /**
      * Creates the options.
      *
@@ -98,7 +102,9 @@ public final class SalesOptions {
     }
 
     LocalizedMessages texts() {
-        return new LocalizedMessages(language == null ? Locale.getDefault() : language);
+        return new LocalizedMessages(
+                language == null ? Locale.getDefault() : language,
+                () -> lastClient == null ? ShopCurrency.DEFAULT : lastClient.currency());
     }
 
     boolean isJsonOutput() {
@@ -199,11 +205,12 @@ public final class SalesOptions {
     }
 
     private SalesClient createClient(List<NodeAddress> nodes) {
-        return new SalesClient(
+        lastClient = new SalesClient(
                 new TrustedNodes(nodes),
                 RetryPolicy.withDeadline(deadline),
                 texts().locale(),
                 insecure,
                 trust == null ? TrustedAuthorities.ofDefaultTrustStore() : trust);
+        return lastClient;
     }
 }

@@ -2,6 +2,7 @@ package dev.regente.sales.client.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.regente.sales.table.ShopCurrency;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -10,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
@@ -37,6 +39,7 @@ final class ClusterHttpClient implements RetryState.Transport {
     private final Locale language;
     private final boolean plainHttpAllowed;
     private final HttpClient http;
+    private volatile Currency currency = ShopCurrency.DEFAULT;
     private volatile FailoverListener listener = FailoverListener.NONE;
 
     ClusterHttpClient(
@@ -166,7 +169,23 @@ final class ClusterHttpClient implements RetryState.Transport {
             message.header("Idempotency-Key", request.idempotencyKey().toString());
         }
         message.method(request.method(), body);
-        return http.sendAsync(message.build(), info -> new BoundedBodySubscriber(MAX_REPLY_BYTES, onBytes));
+        return http.sendAsync(message.build(), info -> {
+            info.headers().firstValue(ShopCurrency.HEADER).ifPresent(this::learnCurrency);
+            return new BoundedBodySubscriber(MAX_REPLY_BYTES, onBytes);
+        });
+    }
+
+    /** A code that this JVM does not know becomes XXX, "no currency", so that no amount passes as another currency's. */
+    private void learnCurrency(String code) {
+        try {
+            currency = Currency.getInstance(code);
+        } catch (IllegalArgumentException unknown) {
+            currency = Currency.getInstance("XXX");
+        }
+    }
+
+    Currency currency() {
+        return currency;
     }
 
     static HttpResponse<byte[]> awaitResponse(CompletableFuture<HttpResponse<byte[]>> answer, Duration timeout)

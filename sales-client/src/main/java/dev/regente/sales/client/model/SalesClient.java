@@ -15,6 +15,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -198,6 +199,17 @@ public final class SalesClient {
     /** Returns the latest entries of the audit trail; managers only. */
     public JsonNode fetchAuditTrail(int limit) throws SalesException {
         return get("/api/audit?limit=" + limit);
+    }
+
+    /** Returns the shop's currency, as the last response has named it. Sends no request. */
+    public Currency currency() {
+        return http.currency();
+    }
+
+    /** Asks the servers for the shop's currency. */
+    public Currency fetchCurrency() throws SalesException {
+        get("/api/session");
+        return currency();
     }
 
     /** Returns the time zone in which the servers date sales. */

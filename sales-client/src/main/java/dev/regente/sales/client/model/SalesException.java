@@ -40,6 +40,8 @@ public final class SalesException extends Exception {
         NO_COORDINATOR,
         /** A coordinator is serving, but a voter gets nothing from it. Arguments: the voter, the coordinator. */
         CUT_OFF,
+        /** The nodes disagree about a setting of the shop. Arguments: the option, the value of each node. */
+        SETTINGS_DIFFER,
         /**
          * Nodes responded, but the deadline passed without a result. Arguments: the deadline, the node of the last
          * failed attempt, the reason for that failure.

@@ -4,6 +4,7 @@ import dev.regente.sales.client.model.FailureOutcome;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.file.model.BadLine;
 import dev.regente.sales.table.ParsedDate;
+import dev.regente.sales.table.ShopCurrency;
 import java.math.BigDecimal;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
@@ -13,21 +14,30 @@ import java.time.YearMonth;
 import java.time.format.TextStyle;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** The messages and number formats for users, in Portuguese or English. Immutable. */
+/** The messages and number formats for users, in Portuguese or English. Thread-safe. */
 public final class LocalizedMessages {
     private static final Pattern COLUMN_OPTION = Pattern.compile("(?<=--column )\"([a-z-]+=)\\{([0-9])}\"");
 
     private final Locale locale;
+    private final Supplier<Currency> currency;
     private final ResourceBundle bundle;
 
     /** Selects Portuguese for a Portuguese locale and English for any other. */
     public LocalizedMessages(Locale wanted) {
+        this(wanted, () -> ShopCurrency.DEFAULT);
+    }
+
+    /** Creates messages for a shop whose currency is known only when its servers have answered. */
+    public LocalizedMessages(Locale wanted, Supplier<Currency> currency) {
+        this.currency = currency;
         boolean portuguese = wanted.getLanguage().equals("pt");
         locale = portuguese ? Locale.forLanguageTag("pt-BR") : Locale.ENGLISH;
         // Disable the fallback locale; otherwise the system's default language would be used in place of English.
@@ -115,7 +125,7 @@ public final class LocalizedMessages {
     public String formatMoney(String amount) {
         try {
             DecimalFormat format = new DecimalFormat("#,##0.00", DecimalFormatSymbols.getInstance(locale));
-            return "R$ " + format.format(new BigDecimal(amount));
+            return currency.get().getSymbol(locale) + " " + format.format(new BigDecimal(amount));
         } catch (NumberFormatException e) {
             return amount;
         }

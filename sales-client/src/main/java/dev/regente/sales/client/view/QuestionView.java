@@ -39,11 +39,7 @@ public record QuestionView(LocalizedMessages texts) {
     /** Formats a question and its choices as lines of text. */
     public List<String> formatQuestion(ImportQuestion question) {
         List<String> lines = new ArrayList<>();
-        String kind = question.kind() == ImportQuestion.Kind.CURRENCY
-                        && question.column().isEmpty()
-                ? "stated-currency"
-                : question.kind().lowerCaseName();
-        lines.add(texts.formatMessage("import.doubt." + kind, question.column()));
+        lines.add(texts.formatMessage("import.doubt." + question.kind().lowerCaseName(), question.column()));
         for (ImportQuestion.Choice choice : question.choices()) {
             String name = question.kind() == ImportQuestion.Kind.ORDER
                     ? texts.formatMessage("import.doubt." + choice.text())

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Currency;
 import java.util.List;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
@@ -22,7 +23,18 @@ import org.dhatim.fastexcel.Worksheet;
  */
 public abstract class SalesExportWriter implements Closeable {
     private static final List<String> FIELDS = List.of(
-            "id", "date", "store", "seller", "amount", "product", "note", "voided", "payment", "customer", "original");
+            "id",
+            "date",
+            "store",
+            "seller",
+            "amount",
+            "product",
+            "note",
+            "voided",
+            "payment",
+            "customer",
+            "original",
+            "currency");
 
     /** The format of the file, which depends on the program that will read it. */
     public enum Form {
@@ -49,7 +61,7 @@ public abstract class SalesExportWriter implements Closeable {
     }
 
     /** Writes one sale, which is given as a JSON object from the server's list of sales. */
-    public final void add(JsonNode sale) throws IOException {
+    public final void add(JsonNode sale, Currency currency) throws IOException {
         List<String> cells = new ArrayList<>();
         for (String field : FIELDS) {
             // Only control characters are replaced, because they could break the line. All other text must stay
@@ -57,6 +69,7 @@ public abstract class SalesExportWriter implements Closeable {
             String text = sale.path(field).asText("").replaceAll("\\p{Cntrl}", " ");
             cells.add(field.equals("voided") ? sale.path(field).asBoolean() ? "yes" : "no" : text);
         }
+        cells.set(FIELDS.indexOf("currency"), currency.getCurrencyCode());
         add(cells);
     }
 

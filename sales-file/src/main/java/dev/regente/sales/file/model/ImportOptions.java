@@ -2,8 +2,10 @@ package dev.regente.sales.file.model;
 
 import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ParsedDate;
+import dev.regente.sales.table.ShopCurrency;
 import java.nio.charset.Charset;
 import java.time.ZoneId;
+import java.util.Currency;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -21,6 +23,7 @@ import java.util.Map;
  *     (amount, date and so on). Unlike {@code answers}, renaming affects the ids that are generated for sales without
  *     an id.
  * @param answers the user's answers to the importer's questions about the roles of columns and the meanings of values
+ * @param currency the currency of the shop
  */
 public record ImportOptions(
         String sheet,
@@ -31,7 +34,8 @@ public record ImportOptions(
         ZoneId zone,
         ZoneId deviceZone,
         Map<String, String> renamed,
-        ImportAnswers answers) {
+        ImportAnswers answers,
+        Currency currency) {
     /** No options: everything is detected from the file. */
     public static final ImportOptions NONE = new ImportOptions(null, null, null, null, null);
 
@@ -49,27 +53,45 @@ public record ImportOptions(
                 ImportAnswers.NONE);
     }
 
+    /** Creates options for a shop with the default currency. */
+    public ImportOptions(
+            String sheet,
+            Charset encoding,
+            ParsedDate.Order order,
+            String store,
+            String seller,
+            ZoneId zone,
+            ZoneId deviceZone,
+            Map<String, String> renamed,
+            ImportAnswers answers) {
+        this(sheet, encoding, order, store, seller, zone, deviceZone, renamed, answers, ShopCurrency.DEFAULT);
+    }
+
+    public ImportOptions withCurrency(Currency shop) {
+        return new ImportOptions(sheet, encoding, order, store, seller, zone, deviceZone, renamed, answers, shop);
+    }
+
     /** Returns a copy whose answers are replaced by {@code given}. */
     public ImportOptions withAnswers(ImportAnswers given) {
-        return new ImportOptions(sheet, encoding, order, store, seller, zone, deviceZone, renamed, given);
+        return new ImportOptions(sheet, encoding, order, store, seller, zone, deviceZone, renamed, given, currency);
     }
 
     public ImportOptions withZone(ZoneId shop) {
-        return new ImportOptions(sheet, encoding, order, store, seller, shop, deviceZone, renamed, answers);
+        return new ImportOptions(sheet, encoding, order, store, seller, shop, deviceZone, renamed, answers, currency);
     }
 
     public ImportOptions withEncoding(Charset other) {
-        return new ImportOptions(sheet, other, order, store, seller, zone, deviceZone, renamed, answers);
+        return new ImportOptions(sheet, other, order, store, seller, zone, deviceZone, renamed, answers, currency);
     }
 
     public ImportOptions withStore(String id) {
-        return new ImportOptions(sheet, encoding, order, id, seller, zone, deviceZone, renamed, answers);
+        return new ImportOptions(sheet, encoding, order, id, seller, zone, deviceZone, renamed, answers, currency);
     }
 
     /** Returns a copy that ignores the column with the given heading. */
     public ImportOptions withIgnoredColumn(String heading) {
         Map<String, String> names = new HashMap<>(renamed);
         names.put(heading, "");
-        return new ImportOptions(sheet, encoding, order, store, seller, zone, deviceZone, names, answers);
+        return new ImportOptions(sheet, encoding, order, store, seller, zone, deviceZone, names, answers, currency);
     }
 }

@@ -13,6 +13,7 @@ import dev.regente.sales.table.ColumnMapping;
 import dev.regente.sales.table.ImportAnswers.Meaning;
 import dev.regente.sales.table.ParsedDate;
 import dev.regente.sales.table.SaleField;
+import dev.regente.sales.table.ShopCurrency;
 import dev.regente.sales.table.Table;
 import dev.regente.sales.table.TableFile;
 import dev.regente.sales.table.TextNormalizer;
@@ -41,14 +42,13 @@ public final class SaleParser {
     private static final int CUSTOMER_LIMIT = 100;
     private static final int ID_LIMIT = 64;
 
-    private static final Pattern OTHER_CURRENCY = Pattern.compile("(?i)[€£]|eur|us\\$|usd");
-
     /** An amount with cents. */
     private static final Pattern CENTS = Pattern.compile("[\\d.,]*\\d[.,]\\d{2}");
 
     /** An amount with one separator and three digits after it. */
     private static final Pattern THREE_DECIMALS = Pattern.compile("[^.,]*+(?<=\\d)[.,]\\d{3}[^\\d.,]*+");
 
+    private static final Pattern DIGITS = Pattern.compile("[\\d.,]++");
     private static final Pattern SPACES = Pattern.compile("\\s++");
 
     /** Control characters, line separators and direction controls, for which the servers would refuse a text. */
@@ -84,8 +84,9 @@ public final class SaleParser {
     /** The latest valid date: tomorrow, because the servers may be in a later time zone. */
     private final LocalDate latestDate;
 
-    private final CellValueCache<String> currencies = new CellValueCache<>(AmountParser::normalizeCurrency);
+    private final CellValueCache<Boolean> otherCurrencies;
 
+    private final CellValueCache<Boolean> otherSymbols;
     private final EntryClassifier kinds;
 
     /** The columns of a workbook in which a formula must have a result. */
@@ -103,11 +104,7 @@ public final class SaleParser {
 
     private final CellValueRules meanings;
 
-    /**
-     * The currency that all sales must have. Normally it comes from the user's import options. With the option {@code
-     * --guess}, it starts empty and is taken from the first line that names a currency.
-     */
-    private String currency;
+    private final ShopCurrency currency;
 
     public SaleParser(TableFile file, StoreAndSellerCatalog catalog, ImportOptions options) {
         this.file = file;
@@ -125,7 +122,9 @@ public final class SaleParser {
                 .boxed()
                 .toList();
         meanings = new CellValueRules(columns, options.answers());
-        currency = options.answers().skipsQuestions() ? "" : options.answers().currency();
+        currency = ShopCurrency.of(options.currency());
+        otherCurrencies = new CellValueCache<>(currency::isOther);
+        otherSymbols = new CellValueCache<>(text -> currency.findOther(text).isPresent());
         dates = new DateReader(file);
         stores =
                 new CellValueCache<>(name -> catalog.findStore(options.answers().resolveStore(name)));
@@ -426,9 +425,7 @@ public final class SaleParser {
                     "{} is not a valid amount: a sale cannot be zero",
                     written);
         }
-        if (amount.signum() == 0 && OTHER_CURRENCY.matcher(written).find()) {
-            throw createOtherCurrencyError(written);
-        }
+        rejectOtherCurrency(written);
         if (amount.signum() == 0
                 && file.isWorkbook()
                 && !columns.hasUnitPrices()
@@ -449,23 +446,31 @@ public final class SaleParser {
                             written)
                     : new InvalidLineException("bad-amount", "{} is not an amount like 199.90", written);
         }
-        String other = currencies.apply(fieldText(SaleField.CURRENCY));
-        currency = currency.isEmpty() ? other : currency;
-        if (!other.isEmpty() && !other.equals(currency)) {
-            throw new InvalidLineException(
-                    "other-currency",
-                    "{} is not the currency of the shop: convert the amount, or name the shop's"
-                            + " currency with --currency",
-                    fieldText(SaleField.CURRENCY));
+        rejectOtherCurrency(columns.cellText(SaleField.REFUNDED, line.cells()));
+        for (int index : columns.getColumnIndexes(SaleField.CURRENCY)) {
+            String name = ColumnMapping.cellAt(line.cells(), index);
+            if (otherCurrencies.apply(name)) {
+                throw createOtherCurrencyError(name);
+            }
         }
         return kinds.computeSignedAmount(
                 amount, meaning == null ? line.cells() : meanings.withoutAnsweredValues(line.cells()), format, meaning);
     }
 
-    private static InvalidLineException createOtherCurrencyError(String written) {
+    private void rejectOtherCurrency(String amount) throws InvalidLineException {
+        boolean isBare = amount.isEmpty()
+                || (Character.isDigit(amount.charAt(0)) && Character.isDigit(amount.charAt(amount.length() - 1)));
+        if (!isBare
+                && TextNormalizer.hasDigit(amount, '1')
+                && otherSymbols.apply(DIGITS.matcher(amount).replaceAll("0"))) {
+            throw createOtherCurrencyError(amount);
+        }
+    }
+
+    private InvalidLineException createOtherCurrencyError(String written) {
         return new InvalidLineException(
                 "other-currency",
-                "{} is in another currency: convert it to the shop's currency and write only the number",
+                "{} names another currency than the shop's, " + currency.code() + ": amounts are never converted",
                 written);
     }
 

@@ -11,8 +11,8 @@ import dev.regente.sales.table.ColumnMapping;
 import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.SaleField;
+import dev.regente.sales.table.ShopCurrency;
 import dev.regente.sales.table.Table;
-import dev.regente.sales.table.TextNormalizer;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -20,11 +20,8 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Finds the ambiguities in a file that could make its imported total wrong, and turns them into {@link ImportQuestion}s
@@ -36,12 +33,6 @@ public final class AmbiguityDetector {
     private static final int MAX_COLUMNS = 300;
 
     private static final int MAX_STORES = 10;
-
-    private static final String CURRENCIES =
-            "(" + UnknownValueDetector.COMMON_CURRENCIES + "|dolares|dollars|euros|pesos)\\b";
-    private static final Pattern IN_HEADING = Pattern.compile("\\b" + CURRENCIES);
-    private static final Pattern IN_TITLE =
-            Pattern.compile("\\b(?:in|em|en|currency|moeda|moneda)\\W{1,5}" + CURRENCIES);
 
     /**
      * A line of the file and the result of parsing it.
@@ -59,6 +50,7 @@ public final class AmbiguityDetector {
     private final ColumnMapping columns;
     private final ImportAnswers answers;
     private final ZoneId zone;
+    private final ShopCurrency currency;
     private final AmountColumnDetector amounts;
     private final UnknownValueDetector values;
     private final OrderTotalDetector orders;
@@ -78,6 +70,7 @@ public final class AmbiguityDetector {
             ColumnMapping columns, ImportOptions options, CellValueRules meanings, AmountParser.Decimals decimals) {
         this.columns = columns;
         answers = options.answers();
+        currency = ShopCurrency.of(options.currency());
         zone = options.zone();
         store = options.store();
         this.decimals = decimals;
@@ -85,23 +78,32 @@ public final class AmbiguityDetector {
                 .filter(index -> index < MAX_COLUMNS && !columns.isRenamed(index))
                 .toList();
         amounts = new AmountColumnDetector(columns, unknown, decimals);
-        values = new UnknownValueDetector(columns, unknown, meanings, answers.currency());
+        values = new UnknownValueDetector(columns, unknown, meanings, currency);
         orders = new OrderTotalDetector(columns, unknown, decimals);
         closings = new ClosingLineDetector(columns, unknown, meanings);
         payments = new UnpaidOrderDetector(columns, meanings);
-        recordStatedCurrency(IN_HEADING, columns.heading(SaleField.AMOUNT));
+        columns.getColumnIndexes(SaleField.AMOUNT)
+                .forEach(index ->
+                        currency.findOther(columns.header().get(index)).ifPresent(other -> statedCurrency = other));
     }
 
     /** Examines a line above the column headings, which may state the currency, as in "All amounts in USD". */
     public void addTitle(String text) {
-        recordStatedCurrency(IN_TITLE, text);
+        if (!columns.hasField(SaleField.CURRENCY)) {
+            currency.findOtherInTitle(text).ifPresent(other -> statedCurrency = other);
+        }
     }
 
-    private void recordStatedCurrency(Pattern pattern, String text) {
-        Matcher found = pattern.matcher(TextNormalizer.normalize(text));
-        if (found.find() && !found.group(1).equals(answers.currency())) {
-            statedCurrency = found.group(1).toUpperCase(Locale.ROOT);
-        }
+    /** Returns another currency than the shop's that a title or the heading of the amounts names. */
+    public Optional<String> findOtherCurrency() {
+        return Optional.ofNullable(statedCurrency);
+    }
+
+    /** Returns the questions that no guess may answer: those about lines in another currency. */
+    public List<ImportQuestion> findCurrencyQuestions() {
+        return values.findQuestions().stream()
+                .filter(question -> question.kind() == ImportQuestion.Kind.CURRENCY && question.stops())
+                .toList();
     }
 
     /** Adds a line that is imported as a sale. */
@@ -208,11 +210,6 @@ public final class AmbiguityDetector {
                             answers.hasOrderAnswer()
                                     || orders.findColumnWithRepeats().isPresent())
                     .ifPresent(found::add);
-        }
-        if (statedCurrency != null && sales > 0 && !columns.hasField(SaleField.CURRENCY)) {
-            ImportQuestion.Choice all = new ImportQuestion.Choice(
-                    statedCurrency, sales, AmountParser.fromCents(cents), List.of("currency=" + statedCurrency));
-            found.add(new ImportQuestion(ImportQuestion.Kind.CURRENCY, "", true, List.of(all)));
         }
         found.addAll(values.findQuestions());
         for (Optional<ImportQuestion> question :

@@ -12,6 +12,7 @@ import dev.regente.sales.table.ImportAnswers;
 import dev.regente.sales.table.ImportAnswers.Meaning;
 import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.SaleField;
+import dev.regente.sales.table.ShopCurrency;
 import dev.regente.sales.table.TextNormalizer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,12 +31,6 @@ import java.util.regex.Pattern;
  * For each relevant column, this class counts the lines that have each value and adds up their amounts.
  */
 final class UnknownValueDetector {
-    /**
-     * The currency codes that identify a currency column. Other codes are left out because they are also words or
-     * product codes.
-     */
-    static final String COMMON_CURRENCIES = "brl|usd|eur|gbp|ars|mxn|clp|cop|uyu|pyg|cad|aud|jpy|chf|cny";
-
     /** The maximum number of distinct values tracked per column. Further values are counted together. */
     private static final int MAX_VALUES = 40;
 
@@ -43,7 +38,6 @@ final class UnknownValueDetector {
     private static final int MAX_BREAKDOWNS = 3;
     private static final int FEW_VALUES = 8;
 
-    private static final Pattern CURRENCY = Pattern.compile(COMMON_CURRENCIES + "|us\\$|[€£]");
     private static final Pattern CURRENCY_HEADING = Pattern.compile("\\b(currency|moeda|moneda|divisa|wahrung)\\b");
     private static final Pattern REFUND =
             Pattern.compile("refund|reembols|devol|estorn|chargeback|disput|contesta|\\breturn(s|ed)?\\b");
@@ -116,14 +110,14 @@ final class UnknownValueDetector {
 
     private final ColumnMapping columns;
     private final CellValueRules meanings;
-    private final String currency;
+    private final ShopCurrency currency;
     private final Map<Integer, ColumnStats> tracked = new TreeMap<>();
     /** The values already counted for each order, so that a multi-line order counts once per value. */
     private final HashedTextMap orderValues = new HashedTextMap();
 
     private int sales;
 
-    UnknownValueDetector(ColumnMapping columns, List<Integer> unknown, CellValueRules meanings, String currency) {
+    UnknownValueDetector(ColumnMapping columns, List<Integer> unknown, CellValueRules meanings, ShopCurrency currency) {
         this.columns = columns;
         this.meanings = meanings;
         this.currency = currency;
@@ -429,8 +423,7 @@ final class UnknownValueDetector {
         }
         return CURRENCY_HEADING.matcher(columns.normalizedHeading(column.index)).find()
                 || (values.stream().allMatch(lines -> lines.text.length() <= 3)
-                        && values.stream().anyMatch(lines -> CURRENCY.matcher(TextNormalizer.normalize(lines.text))
-                                .matches()));
+                        && values.stream().anyMatch(lines -> ShopCurrency.isName(lines.text)));
     }
 
     private Optional<ImportQuestion> findCurrencyQuestion(ColumnStats column, List<ValueStats> values) {
@@ -439,18 +432,16 @@ final class UnknownValueDetector {
         boolean isOpen = false;
         boolean stops = sales == 0;
         for (ValueStats lines : values) {
-            String code = AmountParser.normalizeCurrency(lines.text);
             boolean isOther =
-                    !code.isEmpty() && !code.equals(currency) && meanings.findMeaning(column.index, lines.text) == null;
-            String value = ImportAnswers.toDisplayText(lines.text);
-            choices.add(toChoice(
-                    lines,
-                    isOther
-                            ? List.of(
-                                    Meaning.SKIP.formatAnswer(label, value),
-                                    "currency=" + value,
-                                    ImportAnswers.formatColumnRoleAnswer(null, label))
-                            : List.of()));
+                    currency.isOther(lines.text) && meanings.findMeaning(column.index, lines.text) != Meaning.SKIP;
+            List<String> answers = new ArrayList<>();
+            if (isOther) {
+                answers.add(Meaning.SKIP.formatAnswer(label, ImportAnswers.toDisplayText(lines.text)));
+            }
+            if (isOther && column.topic != Topic.CURRENCIES) {
+                answers.add(ImportAnswers.formatColumnRoleAnswer(null, label)); // it may not be about the amounts
+            }
+            choices.add(toChoice(lines, answers));
             isOpen |= isOther;
             stops |= isOther && lines.counted > 0;
         }

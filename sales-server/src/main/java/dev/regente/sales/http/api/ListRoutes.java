@@ -2,7 +2,6 @@ package dev.regente.sales.http.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.database.SaleFilter;
-import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.InputValidation;
@@ -12,6 +11,7 @@ import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.QueryParameters;
 import dev.regente.sales.http.exchange.Reply;
 import dev.regente.sales.http.exchange.ResponseJson;
+import dev.regente.sales.http.node.RouteContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,14 +38,14 @@ public final class ListRoutes {
     private static final Pattern CURSOR = Pattern.compile("([0-9-]{10})\\.([0-9]{1,18})");
 
     private final SalesGateway api;
-    private final SalesDataReader database;
+    private final RouteContext services;
     private final Executor threads;
     private final Semaphore exports = new Semaphore(MAX_EXPORTS);
 
     /** Creates the routes. Exports query the database on {@code threads}. */
-    public ListRoutes(SalesGateway api, SalesDataReader database, Executor threads) {
+    public ListRoutes(SalesGateway api, RouteContext services, Executor threads) {
         this.api = api;
-        this.database = database;
+        this.services = services;
         this.threads = threads;
     }
 
@@ -85,7 +85,7 @@ public final class ListRoutes {
             throw Problem.retryLater(
                     429, "busy", 5, "two exports are already running; try again when one has finished");
         }
-        return visible.thenCompose(sales -> SalesCsvWriter.write(exchange, database, sales, form, threads))
+        return visible.thenCompose(sales -> SalesCsvWriter.write(exchange, services, sales, form, threads))
                 .whenComplete((any, failure) -> exports.release())
                 .thenApply(written -> null);
     }

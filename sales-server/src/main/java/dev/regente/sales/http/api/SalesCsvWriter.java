@@ -12,6 +12,7 @@ import dev.regente.sales.domain.User;
 import dev.regente.sales.file.text.CsvEscaper;
 import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.node.RouteContext;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +31,7 @@ final class SalesCsvWriter {
 
     private static final String COLUMNS =
             "id,date,store,store_name,chain_name,seller,seller_name,amount,product,note,voided,void_reason"
-                    + ",payment,customer,original";
+                    + ",payment,customer,original,currency";
 
     /** The format of the file. */
     enum Form {
@@ -44,7 +45,7 @@ final class SalesCsvWriter {
                 ";",
                 "\uFEFF",
                 "id;data;loja;nome_da_loja;rede;vendedor;nome_do_vendedor;valor;produto;observação;cancelada;motivo"
-                        + ";pagamento;cliente;original");
+                        + ";pagamento;cliente;original;moeda");
 
         private final String separator;
         private final String byteOrderMark;
@@ -67,6 +68,7 @@ final class SalesCsvWriter {
 
     private final ClientExchange exchange;
     private final SalesDataReader data;
+    private final String currency;
     private final Form form;
     private final Executor threads;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -76,9 +78,10 @@ final class SalesCsvWriter {
     private final Map<String, Store> stores = new HashMap<>();
     private final Map<String, String> chains = new HashMap<>();
 
-    private SalesCsvWriter(ClientExchange exchange, SalesDataReader data, Form form, Executor threads) {
+    private SalesCsvWriter(ClientExchange exchange, RouteContext services, Form form, Executor threads) {
         this.exchange = exchange;
-        this.data = data;
+        data = services.database();
+        currency = services.currency().getCurrencyCode();
         this.form = form;
         this.threads = threads;
     }
@@ -90,10 +93,10 @@ final class SalesCsvWriter {
      * @param threads runs the database reads
      */
     static CompletableFuture<Void> write(
-            ClientExchange exchange, SalesDataReader data, SaleFilter filter, Form form, Executor threads) {
+            ClientExchange exchange, RouteContext services, SaleFilter filter, Form form, Executor threads) {
         exchange.setHeader("Content-Disposition", "attachment; filename=sales.csv")
                 .beginResponse(200, "text/csv; charset=utf-8");
-        SalesCsvWriter csv = new SalesCsvWriter(exchange, data, form, threads);
+        SalesCsvWriter csv = new SalesCsvWriter(exchange, services, form, threads);
         if (exchange.isHead()) {
             exchange.write(true, new byte[0]);
             csv.done.complete(null);
@@ -149,7 +152,8 @@ final class SalesCsvWriter {
                 sale.voided().map(Sale.Voiding::reason).orElse(""),
                 sale.details().payment(),
                 sale.details().customer(),
-                sale.details().original());
+                sale.details().original(),
+                currency);
         for (int i = 0; i < fields.size(); i++) {
             text.append(i == 0 ? "" : form.separator)
                     .append(i == AMOUNT_COLUMN ? formatAmount(fields.get(i)) : escapeField(fields.get(i)));

@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.Currency;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,7 @@ import java.util.Optional;
  *
  * @param clock the wall clock, which is used for the expiry of sessions, the current date and the audit trail
  * @param zone the time zone in which the current date is determined
+ * @param currency the currency of all amounts
  * @param sessionTtl how long a login session lasts
  * @param passwordCost the bcrypt cost of new password hashes
  * @param demo the controls that pause and kill nodes in a demonstration, if the operator has enabled them
@@ -26,6 +28,7 @@ public record RouteContext(
         SalesLog log,
         Clock clock,
         ZoneId zone,
+        Currency currency,
         Duration sessionTtl,
         AccountRules accounts,
         int passwordCost,

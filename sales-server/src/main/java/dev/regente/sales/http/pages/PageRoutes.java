@@ -9,6 +9,7 @@ import dev.regente.sales.http.exchange.RouteTable;
 import dev.regente.sales.http.node.DemoControls;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.http.routing.CoordinatorRouter;
+import dev.regente.sales.table.ShopCurrency;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -154,7 +155,9 @@ public final class PageRoutes {
                 .setHeader("Vary", "Origin")
                 .setHeader("Access-Control-Allow-Methods", "GET, POST, DELETE")
                 .setHeader("Access-Control-Allow-Headers", "Authorization, Content-Type, Last-Event-ID")
-                .setHeader("Access-Control-Expose-Headers", "Retry-After, " + CoordinatorRouter.AGE_HEADER)
+                .setHeader(
+                        "Access-Control-Expose-Headers",
+                        "Retry-After, " + ShopCurrency.HEADER + ", " + CoordinatorRouter.AGE_HEADER)
                 .setHeader("Access-Control-Max-Age", "600");
         boolean preflight = exchange.method().equals("OPTIONS");
         if (preflight) {

@@ -9,6 +9,7 @@ import dev.regente.sales.domain.DemoData;
 import dev.regente.sales.http.HttpFixture;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.SalesLogException;
+import dev.regente.sales.table.ShopCurrency;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -33,6 +34,7 @@ class SalesGatewayTest {
                     server.log,
                     server.clock,
                     ZoneOffset.UTC,
+                    ShopCurrency.DEFAULT,
                     Duration.ofHours(1),
                     HttpFixture.OPEN,
                     HttpFixture.BCRYPT_COST,
