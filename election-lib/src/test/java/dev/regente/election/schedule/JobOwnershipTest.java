@@ -1,6 +1,5 @@
 package dev.regente.election.schedule;
 
-import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Election;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,15 +118,21 @@ class JobOwnershipTest {
             throws Exception {
         SlotStore store = SlotStore.inFiles(directory);
         for (String cluster : List.of("billing", "shop")) {
-            List<Instant> runs = new CopyOnWriteArrayList<>();
-            ScheduledJob job = ScheduledJob.of(
-                    "cleanup", Schedule.every(Duration.ofMillis(10)), store, (slot, token) -> runs.add(slot));
+            ScheduledJob job = new ScheduledJob(
+                    "cleanup",
+                    Schedule.every(Duration.ofSeconds(10)),
+                    store,
+                    SlotWorkRunner.createPlain((slot, token) -> {}),
+                    nodes.clock());
+            nodes.at(nodes.clock().instant().getEpochSecond() + 10);
             try (Election election =
                     SingleNode.builder(cluster).volatileData().build().start()) {
-                await(() -> (isMoving ? job.takesOverWhenLate() : job).runDue(election) > 0);
+                election.awaitLeader(Duration.ofMinutes(5));
+                assertThat((isMoving ? job.takesOverWhenLate() : job).runDue(election))
+                        .isOne();
             }
             String row = cluster.equals("billing") || isMoving ? "cleanup" : "cleanup@shop";
-            assertThat(store.read(row).map(Slot::time)).contains(runs.get(runs.size() - 1));
+            assertThat(store.read(row).map(Slot::time)).contains(nodes.clock().instant());
         }
     }
 }
