@@ -106,14 +106,12 @@ public final class AtmClientCommand extends ClientCommand {
     private void transfer() throws IOException {
         String other = dialog.ask(Accounts::validateNumber, "ask.other");
         Line owner = client.call("CONTA", other);
-        if (!owner.isOk() && !owner.isError("400")) {
-            // Show the refusal and stop. Code 400 is not treated as a refusal, because older servers send it when they
-            // do not support the CONTA request (which looks up an account's owner).
+        if (!owner.isOk()) {
             handleReply(owner, reply -> {});
             return;
         }
         String amount = askAmount();
-        String name = owner.isOk() ? dialog.translate(owner.getText(1)) : "?";
+        String name = dialog.translate(owner.getText(1));
         if (dialog.confirm("transfer.check", Money.formatForDisplay(amount), name, other)) {
             sendAndShowResult(Line.of("TRANSFERENCIA", UUID.randomUUID().toString(), other, amount), amount);
         }
