@@ -265,7 +265,7 @@ public final class Choices {
                 return offset % size;
             }
             if (script.labelAt(cursor) != scriptLabel) {
-                recordDivergence("the replay differs from the recording: the next recorded random choice is for "
+                recordDivergence("the next recorded random choice is for "
                         + script.labels.get(script.labelAt(cursor))
                         + ", but the run needs one for " + label);
                 return -1;

@@ -198,10 +198,15 @@ public final class RunTraceWriter implements Checker {
 
     /** Also lists the ways in which a replay differs from its recording, if there are any. */
     public void writeReplaySummary(ScenarioRun.Outcome outcome, List<String> differences) {
+        write(addDifferences(finishAndSummarize(outcome, List.of()), differences));
+    }
+
+    /** Adds to the last line of a trace the ways in which a replay differs from its recording, if there are any. */
+    public static JsonLine addDifferences(JsonLine summary, List<String> differences) {
         List<JsonLine> lines = differences.stream()
                 .map(text -> new JsonLine().withWholeText("text", text))
                 .toList();
-        write(finishAndSummarize(outcome, List.of()).with("differences", lines.isEmpty() ? null : lines));
+        return lines.isEmpty() ? summary : summary.with("differences", lines);
     }
 
     private JsonLine finishAndSummarize(ScenarioRun.Outcome outcome, Collection<String> required) {

@@ -40,6 +40,8 @@ final class CounterexampleTraces {
         }
         String bounds = target.bounds().text();
         return CounterexampleTraceConverter.of(
-                name + (bounds.isEmpty() ? "" : " (" + bounds + ")"), Counterexample.of(model, replay.finding()));
+                name + (bounds.isEmpty() ? "" : " (" + bounds + ")"),
+                Counterexample.of(model, replay.finding()),
+                replay.differences());
     }
 }

@@ -36,10 +36,15 @@ public final class CounterexampleTraceConverter {
 
     /** Converts a counterexample to a trace named {@code name}. */
     public static TraceFile of(String name, Counterexample found) {
-        return new CounterexampleTraceConverter(found).buildTrace(name);
+        return of(name, found, List.of());
     }
 
-    private TraceFile buildTrace(String name) {
+    /** Converts the replay of a counterexample, and lists the ways in which it differs from the recorded one. */
+    public static TraceFile of(String name, Counterexample found, List<String> differences) {
+        return new CounterexampleTraceConverter(found).buildTrace(name, differences);
+    }
+
+    private TraceFile buildTrace(String name, List<String> differences) {
         for (int i = 0; i < found.nodes().size(); i++) {
             addInitialState(found.nodes().get(i), found.begin().get(i));
         }
@@ -68,7 +73,7 @@ public final class CounterexampleTraceConverter {
                 .with("complete", true)
                 .with("held", false)
                 .with("expectations", List.of());
-        return TraceFile.of(head, events, List.of(violation, end));
+        return TraceFile.of(head, events, List.of(violation, RunTraceWriter.addDifferences(end, differences)));
     }
 
     /**

@@ -58,6 +58,20 @@ class ReleasedRecordingsTest extends CommandTest {
     }
 
     @Test
+    void traceOfACounterexampleSaysThatItsViolationComesSooner() throws IOException {
+        String recorded = Files.readString(Path.of("src/test/resources/released/0.14/removed-keys.explore"));
+        Path file = Files.writeString(folder.resolve("longer.explore"), recorded + "n2 timer LEADER-SILENT\n");
+        Path trace = folder.resolve("trace.jsonl");
+
+        assertThat(sim("replay", file.toString(), "--trace", trace.toString())).isOne();
+
+        assertThat(Files.readAllLines(trace))
+                .last()
+                .asString()
+                .contains("differences", "Regente 0.14.0+3a196beddf recorded the run");
+    }
+
+    @Test
     void playgroundWarnsThatTheRunDiffers() throws IOException {
         ObjectMapper json = new ObjectMapper();
 
