@@ -165,8 +165,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
 
     /**
      * Tells each node which process of a peer it talks to, as the TCP transport does. The library needs these sessions
-     * to tell a restored disk from the original. They are off by default, so that a seed gives the same run as in
-     * earlier releases.
+     * to tell a restored disk from the original. They are off by default.
      */
     public FaultScenarios sessions() {
         return set("cluster.settings." + LibrarySettings.SESSIONS + "=true");
@@ -174,8 +173,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
 
     /**
      * Makes half of the scenarios at the level {@code leased} a rolling deployment: from its first restart on, each node
-     * has a shorter or a longer lease. This is no {@link FaultKind}, so that {@code faults(FaultKind.values())} draws
-     * the same scenarios as in earlier releases.
+     * has a shorter or a longer lease. This is no {@link FaultKind}, so {@code faults(FaultKind.values())} does
+     * not include it.
      */
     public FaultScenarios leaseChanges() {
         return new FaultScenarios(sizes, algorithms, levels, kinds, duration, settings, goals, true, operations);

@@ -5,7 +5,6 @@ import dev.regente.election.protocol.ElectionMessage.RingMessage;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
-import dev.regente.sim.scenario.LibrarySettings;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,9 +29,17 @@ final class MessageBound implements Checker {
 
     MessageBound(Scenario scenario) {
         this.nodes = scenario.cluster().ids().size();
-        this.isClassicRing = LibrarySettings.usesClassicRing(scenario.cluster());
+        this.isClassicRing = usesClassicRing(scenario.cluster());
         this.timeoutNanos = scenario.cluster().timeoutNanos();
         this.bound = 60L * nodes * nodes * (isClassicRing ? nodes : 1);
+    }
+
+    private static boolean usesClassicRing(Scenario.Cluster cluster) {
+        return switch (cluster.algorithm()) {
+            case "list-ring", "chang-roberts", "chang-roberts-starters" -> true;
+            case "ring" -> cluster.safety().equals("classic") || cluster.heartbeatNanos() == 0;
+            default -> false;
+        };
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class FaultSchedules {
      * @param diskFailures whether fsync may fail
      * @param swarm whether each schedule uses a random subset of all kinds of faults ("swarm mode"). If false, a
      *     schedule uses only crashes, restarts, lost disks, pauses, partitions, one-way cuts, and slow and failing
-     *     disks, so that a seed gives the same schedule as in earlier releases
+     *     disks
      * @param returns whether disks may be restored from older copies; this applies only in swarm mode
      */
     public record Limits(

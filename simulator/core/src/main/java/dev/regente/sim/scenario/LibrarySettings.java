@@ -61,15 +61,6 @@ public final class LibrarySettings {
                 && cluster.heartbeatNanos() > 0;
     }
 
-    /** Returns whether the nodes run one of the library's classic rings. */
-    public static boolean usesClassicRing(Scenario.Cluster cluster) {
-        return switch (cluster.algorithm()) {
-            case "list-ring", "chang-roberts", "chang-roberts-starters" -> true;
-            case "ring" -> cluster.safety().equals("classic") || cluster.heartbeatNanos() == 0;
-            default -> false;
-        };
-    }
-
     /** Returns whether {@code expect.classic} is left out only because {@code safety} names a level that the algorithm lacks. */
     public static boolean skipsClassicExpectations(Scenario scenario) {
         return scenario.system().equals("election")

@@ -37,7 +37,6 @@ abstract class Application implements Kernel<Void> {
     private Position installed = Position.START;
     private final ArrayDeque<Notice> onDurable = new ArrayDeque<>();
     private final ArrayDeque<Long> tickets = new ArrayDeque<>();
-    private boolean savesNotices;
 
     /** Returns {@code state} with the subclass's own data added. By default nothing is added. */
     Value.Rec addSubclassState(Value.Rec state) {
@@ -151,8 +150,7 @@ abstract class Application implements Kernel<Void> {
     @Override
     public final Value save() {
         Value.Rec state = createStateRecord("app").with("tickets", Value.seq(tickets, Value::of));
-        return addSubclassState(
-                savesNotices ? state.with("notices", Value.seq(onDurable, Application::toValue)) : state);
+        return addSubclassState(state.with("notices", Value.seq(onDurable, Application::toValue)));
     }
 
     private static Value toValue(Notice notice) {
@@ -163,23 +161,12 @@ abstract class Application implements Kernel<Void> {
         return saved instanceof Value.Num index ? new Durable(index.value()) : new TookOver(Position.fromValue(saved));
     }
 
-    /**
-     * Makes {@link #save} include the notices that wait for a write, without which {@link #restore} is incomplete. They
-     * are left out of runs with a fingerprint, so that released recordings keep theirs.
-     */
-    final Application savingNoticesIf(boolean saves) {
-        savesNotices = saves;
-        return this;
-    }
-
     @Override
     public final void restore(Value saved) {
         restoreFromRecord(saved);
         tickets.clear();
         onDurable.clear();
-        if (savesNotices) {
-            ((Value.Rec) saved).seq("tickets").forEach(ticket -> tickets.add(((Value.Num) ticket).value()));
-            ((Value.Rec) saved).seq("notices").forEach(notice -> onDurable.add(toNotice(notice)));
-        }
+        ((Value.Rec) saved).seq("tickets").forEach(ticket -> tickets.add(((Value.Num) ticket).value()));
+        ((Value.Rec) saved).seq("notices").forEach(notice -> onDurable.add(toNotice(notice)));
     }
 }
