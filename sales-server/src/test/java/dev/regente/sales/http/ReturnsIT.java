@@ -145,6 +145,25 @@ class ReturnsIT {
     }
 
     @Test
+    void importTellsItsDaysAndWhichOfItsSalesWereVoidedByThemselves() {
+        importBatch("b1", ", 'import': 'may'", "alone", "together");
+        sell("typed", "10.00", "");
+        for (String what : new String[] {"sales/alone", "sales/typed"}) {
+            server.post("/api/" + what + "/void", lucas, "{\"reason\": \"wrong\"}");
+        }
+        server.post("/api/imports/may/void", lucas, "{\"reason\": \"wrong file\"}");
+
+        assertThat(server.get("/api/sales?from=2026-02-27&to=2026-02-27", lucas)
+                        .json()
+                        .path("sales"))
+                .map(sale -> sale.path("id").asText() + " " + sale.path("voided") + " "
+                        + sale.at("/void/alone").asBoolean())
+                .containsExactly("typed true false", "together true false", "alone true true");
+        assertThat(server.get("/api/imports/may", lucas).json().path("stores"))
+                .hasToString("[{\"id\":\"martins-1\",\"from\":\"2026-02-27\",\"to\":\"2026-02-27\"}]");
+    }
+
+    @Test
     void importIsListedVoidedAndRestored() {
         String source = ", 'import': 'may', 'file': 'maio.csv'";
         assertThat(importBatch("b1", source, "s1", "s2").status()).isEqualTo(201);
