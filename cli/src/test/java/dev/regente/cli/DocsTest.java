@@ -84,27 +84,6 @@ class DocsTest {
         assertThat(missing).as("tests that are not there").isEmpty();
     }
 
-    @Test
-    void knownDefectsAreThoseWhoseTestsHaveTheTag() throws IOException {
-        Pattern tag = Pattern.compile("@Tag\\(\"known-failure\"\\)\\s+void (\\w+)");
-        Set<String> tagged = new HashSet<>();
-        for (Path source : Checkout.files(".java")) {
-            String type = source.getFileName().toString().replace(".java", "");
-            tag.matcher(Files.readString(source)).results().forEach(each -> tagged.add(type + "." + each.group(1)));
-        }
-        String limits = Files.readString(Checkout.ROOT.resolve("docs/limits.md"));
-        List<String> rows = limits.substring(limits.indexOf("## Known defects"))
-                .lines()
-                .filter(line -> line.startsWith("| "))
-                .skip(1)
-                .toList();
-        assertThat(rows.stream()
-                        .map(row -> row.replaceFirst(".*\\| `(\\w+\\.\\w+)` \\|$", "$1"))
-                        .distinct())
-                .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(tagged);
-    }
-
     private static List<String> names(Path dir, String pattern) throws IOException {
         try (Stream<Path> files = Files.list(dir)) {
             return files.map(file -> file.getFileName().toString())

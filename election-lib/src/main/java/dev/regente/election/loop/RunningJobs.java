@@ -89,7 +89,7 @@ public final class RunningJobs {
     }
 
     /** Waits until the runs have ended, for as long as {@code isNeeded} holds. An interrupt does not end the wait. */
-    public synchronized void awaitIdle(BooleanSupplier isNeeded) {
+    private void awaitIdle(BooleanSupplier isNeeded) {
         boolean wasInterrupted = false;
         while (!findAwaited().isEmpty() && isNeeded.getAsBoolean()) {
             try {

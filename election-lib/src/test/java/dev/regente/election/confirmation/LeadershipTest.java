@@ -25,6 +25,7 @@ import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
+import dev.regente.election.protocol.ElectionMessage.VoteRefused;
 import dev.regente.election.protocol.ElectionNotice.Elected;
 import dev.regente.election.protocol.ElectionNotice.HandOffEnded;
 import dev.regente.election.protocol.ElectionNotice.LeadUntil;
@@ -81,20 +82,29 @@ class LeadershipTest {
         assertThat(receivers(node.fire(Leader.HEARTBEAT), Vote.class)).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void failedRenewalKeepsTheOldTokenAndOnlyALostOneIsRepeated(boolean isWon) {
+    @Test
+    void wonRenewalWithoutAcknowledgementsKeepsTheOldTokenAndIsNotRepeated() {
         renew();
-        if (isWon) {
-            node.receive(2, new VoteGranted(1, 3));
+        node.receive(2, new VoteGranted(1, 3));
+        node.fire(Candidate.DEADLINE);
+        assertThat(node.reasons).containsExactly("campaign-failed", "renewal-failed");
+        assertThat(node.kernel.token()).isEqualTo(1);
+        node.acknowledge(2, 1);
+        assertThat(receivers(node.fire(Leader.HEARTBEAT), Vote.class)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void unansweredRenewalTakesAHigherTermOnlyAfterARefusal(boolean isRefused) {
+        renew();
+        if (isRefused) {
+            node.receive(1, new VoteRefused(1, 3, 3, null, 0));
         }
-        node.on(new Event.TimerFired<>(Candidate.DEADLINE));
-        assertThat(node.reasons)
-                .isEqualTo(isWon ? List.of("campaign-failed", "renewal-failed") : List.of("campaign-failed"));
+        node.fire(Candidate.DEADLINE);
         assertThat(node.kernel.token()).isEqualTo(1);
         node.acknowledge(2, 1);
         assertThat(node.fire(Leader.HEARTBEAT).contains(new Sent(1, new Vote(4, null))))
-                .isEqualTo(!isWon);
+                .isEqualTo(isRefused);
     }
 
     @Test

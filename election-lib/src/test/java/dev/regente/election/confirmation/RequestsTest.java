@@ -142,7 +142,7 @@ class RequestsTest {
         assertThat(node.ask(new ElectionAsk.TermFloor(4))).isEmpty();
         assertThat(node.ask(new ElectionAsk.TermFloor(5))).contains(new Sent(1, new Vote(6, null)));
         node.fire(Candidate.DEADLINE);
-        assertThat(node.fire(Leader.HEARTBEAT)).contains(new Sent(1, new Vote(7, null)));
+        assertThat(node.fire(Candidate.VOTE_AGAIN)).contains(new Sent(1, new Vote(6, null)));
     }
 
     @Test

@@ -271,4 +271,18 @@ class TakeoverTest {
         }
         assertThat(node.kernel.takeoverWaitNanos(N1, node.effects.now())).isEqualTo(waitMillis * MILLI);
     }
+
+    /** The leader itself may be distant, if the preferred node has a close majority. */
+    @ParameterizedTest
+    @CsvSource({"291, 0, true", "293, 0, false", "10, 400, true"})
+    void preferredLeaderAsksOnlyIfAMajorityAnswersWellInTime(
+            long followerMillis, long moreForLeaderMillis, boolean asks) {
+        node.heartbeat(1, 1);
+        List<Sent> probes = node.fire(PreferredLeaderTakeover.HOLD_DOWN);
+        node.effects.pass(followerMillis);
+        answer(2, probes);
+        node.effects.pass(moreForLeaderMillis);
+        assertThat(answer(1, probes).contains(new Sent(1, new HandOffRequest(1))))
+                .isEqualTo(asks);
+    }
 }

@@ -144,7 +144,6 @@ class FaultMatrixTest {
      * the others keep deferring to it.
      */
     @Test
-    @Tag("known-failure")
     void nodesThatNeedAHeartbeatIntervalForEachEventCanStayWithoutALeader() {
         ScenarioRun.Outcome outcome = run(
                 237_685_313,

@@ -155,7 +155,7 @@ const Explained = {
     "QUORUM_LOST": ["no quorum answers", "nenhum quórum responde"], "HANDED_OFF": ["handed over", "passou a liderança"], "STEPPED_DOWN": ["asked to step down", "pediram que deixasse a liderança"], "RENEWED": ["a new token follows", "vem um token novo"],
     "SUPERSEDED": ["there is another leader", "há outro líder"], "CLOCK_GAP": ["its clock stood still", "seu relógio ficou parado"], "CLOSED": ["it is closing", "está encerrando"], "STORAGE_FAILED": ["it cannot write", "não consegue gravar"],
     "not-serving": ["it is not serving", "não está atendendo"], "too-many-pending": ["too much is pending", "há pendências demais"], "disk-slow": ["the disk is slow", "o disco está lento"], "disk-in-time": ["the disk is in time again", "o disco voltou ao ritmo"],
-    "too-slow": ["it could not keep a lease", "não conseguiu manter uma concessão"], "slow-links": ["its links are too slow for a lease", "seus enlaces são lentos demais para uma concessão"],
+     "slow-links": ["its links are too slow for a lease", "seus enlaces são lentos demais para uma concessão"],
     "cannot-write": ["it cannot write", "não consegue gravar"], "as-new-as-all": ["it has all that the others hold", "tem tudo o que os outros têm"], "cannot-open": ["it cannot open its log in time", "não consegue abrir seu registro a tempo"],
   },
   patterns: [

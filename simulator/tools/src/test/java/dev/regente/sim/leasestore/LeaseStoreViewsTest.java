@@ -124,8 +124,7 @@ class LeaseStoreViewsTest {
         "959, RING_WAITS_FOR_LAP",
         "700096742, SECOND_POLL"
     })
-    @Tag("known-failure")
-    void knownDefectStillOccurs(int seed, Excuse excuse) {
+    void statedLimitIsReached(int seed, Excuse excuse) {
         assertThat(StoreRun.judge(seed).excuses).contains(excuse);
     }
 
