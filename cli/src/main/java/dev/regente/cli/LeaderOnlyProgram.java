@@ -48,8 +48,6 @@ final class LeaderOnlyProgram {
      */
     private record ClockJump(Duration size, long leaseEndNanos, CompletableFuture<Void> stopped) {}
 
-    private record Run(long token, CompletableFuture<Void> exited) {}
-
     private final AtomicReference<ClockJump> clockJump = new AtomicReference<>();
     private final String name;
     private final List<String> command;
@@ -57,7 +55,6 @@ final class LeaderOnlyProgram {
     private final Duration grace;
     private final Consumer<String> log;
     private final ProgramProcesses.Tools tools;
-    private volatile Run lastRun = new Run(0, CompletableFuture.completedFuture(null));
     private volatile boolean closed;
     private volatile boolean transferWanted;
 
@@ -115,7 +112,6 @@ final class LeaderOnlyProgram {
     OptionalInt runWhileLeader(Lead lead, RemainingLease leaseLeft) throws IOException, InterruptedException {
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("REGENTE_TOKEN", Long.toString(lead.token()));
-        lastRun = new Run(lead.token(), new CompletableFuture<>());
         try (ProgramProcesses program = new ProgramProcesses(command, variables, tools)) {
             Process main = program.mainProcess();
             log.accept("this node leads, with token " + lead.token() + ": started " + name + ", process " + main.pid());
@@ -129,15 +125,7 @@ final class LeaderOnlyProgram {
             log.accept(describeWhyItStops(lead, leaseLeft) + ": stopping " + name);
             stopProgram(program, leaseLeft);
             return OptionalInt.empty();
-        } finally {
-            lastRun.exited().complete(null);
         }
-    }
-
-    /** Waits until no program of this leadership or an earlier one runs, and returns whether that happened in time. */
-    boolean awaitExit(Lead lead, Duration atMost) {
-        Run run = lastRun;
-        return run.token() > lead.token() || Threads.await(run.exited(), atMost.toMillis());
     }
 
     private String describeWhyItStops(Lead lead, RemainingLease leaseLeft) throws InterruptedException {

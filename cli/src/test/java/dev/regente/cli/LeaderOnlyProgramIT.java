@@ -98,21 +98,6 @@ class LeaderOnlyProgramIT {
     }
 
     @Test
-    void lostLeaseWaitsForItsOwnProgramOnly() throws Exception {
-        LeaderOnlyProgram program = shell("echo $$ > $DIR/started; while :; do sleep 0.01; done");
-        CompletableFuture<OptionalInt> status = start(program);
-        String id = awaitFile("started");
-        assertThat(program.awaitExit(lead, Duration.ofMillis(10))).isFalse();
-        assertThat(program.awaitExit(Lead.of(6, () -> false), Duration.ofMillis(10)))
-                .isTrue();
-        assertThat(isAlive(id)).isTrue();
-        leads.set(false);
-        assertThat(program.awaitExit(lead, Duration.ofMinutes(5))).isTrue();
-        assertThat(isAlive(id)).isFalse();
-        assertThat(status.get()).isEmpty();
-    }
-
-    @Test
     void programIsAskedToEndWhenThisNodeStops() throws Exception {
         grace = Duration.ofMinutes(5);
         LeaderOnlyProgram program =

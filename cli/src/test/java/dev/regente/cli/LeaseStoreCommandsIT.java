@@ -105,11 +105,19 @@ class LeaseStoreCommandsIT {
                     "KUBECONFIG", server.directory().resolve("kubeconfig").toString());
             environment.put("HOSTNAME", "pod-a");
             Process example = start(Example.class);
-            Process first = start("run", "--kubernetes", "--lease=5s", "--", "sh", "-c", PRINTS + "exec sleep 600");
+            Process first = start(
+                    "run",
+                    "--kubernetes",
+                    "--cluster=regente",
+                    "--lease=6s",
+                    "--",
+                    "sh",
+                    "-c",
+                    PRINTS + "exec sleep 600");
             awaitOutput(first, "runs on 1 with 1");
             assertThat(server.runKubectl("get", "lease", "regente")).contains("pod-a_n1");
 
-            Process second = start("node", "--kubernetes", "--events=json");
+            Process second = start("node", "--kubernetes", "--cluster=regente", "--events=json");
             awaitOutput(second, "{\"event\":\"leader\",\"node\":2,\"leader\":1");
             first.destroy();
             awaitOutput(second, "{\"event\":\"elected\",\"node\":2");
@@ -130,12 +138,13 @@ class LeaseStoreCommandsIT {
             Path file = Files.writeString(directory.resolve("password"), "s3cret\n");
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
 
-            Process refused = start("run", url, "--bind=127.0.0.1:0", "--", "true");
+            Process refused = start("run", "--cluster=worker", url, "--bind=127.0.0.1:0", "--", "true");
             assertThat(refused.waitFor()).as("may succeed later").isEqualTo(1);
             assertThat(output(refused)).contains("the database of the election cannot be used", "Access denied");
 
             Process byFile = start(
                     "run",
+                    "--cluster=worker",
                     url,
                     "--database-password=" + file,
                     LONG_LEASE,
@@ -146,8 +155,16 @@ class LeaseStoreCommandsIT {
                     PRINTS + "exit 7");
             assertThat(byFile.waitFor()).as(output(byFile)).isEqualTo(7);
             environment.put("REGENTE_DATABASE_PASSWORD", "s3cret");
-            Process byVariable =
-                    start("run", url, LONG_LEASE, "--bind=127.0.0.1:0", "--", "sh", "-c", PRINTS + "exit 7");
+            Process byVariable = start(
+                    "run",
+                    "--cluster=worker",
+                    url,
+                    LONG_LEASE,
+                    "--bind=127.0.0.1:0",
+                    "--",
+                    "sh",
+                    "-c",
+                    PRINTS + "exit 7");
             assertThat(byVariable.waitFor()).as(output(byVariable)).isEqualTo(7);
             assertThat(output(byFile) + output(byVariable))
                     .containsSubsequence("runs on 1 with 1", "runs on 1 with 2")
@@ -158,12 +175,14 @@ class LeaseStoreCommandsIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             node | give --id N and --peers
-            node --kubernetes | set KUBECONFIG
+            node --kubernetes --cluster=a | set KUBECONFIG
             node --kubernetes --database=x | not both
             node --kubernetes --id=1 | --id is for fixed nodes
-            node --database=jdbc:postgresql://127.0.0.1:1/a?user=a&password=s3cret | contains a password
-            node --database=postgres://127.0.0.1:1/a | no driver accepts --database
-            run --kubernetes --lease=3s -- true | needs a --lease of 4400ms
+            node --database=jdbc:postgresql://127.0.0.1:1/a?user=a&password=s3cret --cluster=a | contains a password
+            node --database=postgres://127.0.0.1:1/a --cluster=a | no driver accepts --database
+            run --kubernetes --cluster=a --lease=5s -- true | needs a --lease of 5400ms
+            node --kubernetes | give --cluster regente
+            run --database=jdbc:postgresql://127.0.0.1:1/a -- true | --database needs --cluster NAME
             """)
     void wrongCommandLineIsRefused(String words, String message) throws Exception {
         Process process = start(words.split(" "));

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 @DisabledOnOs(OS.WINDOWS) // the programs are shell scripts
@@ -67,13 +68,20 @@ class RunCommandIT {
         assertThat(Files.readAllLines(seen)).isEqualTo(arguments);
     }
 
+    /** The program starts with the lease that the refusal advises, and with the default for any grace. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--grace=10s --lease=12900ms", "--grace=30s"})
+    void everyAcceptedLeaseLetsTheProgramRun(String times) {
+        assertThat(run((times + " -- true").split(" "))).as("%s", err).isZero();
+    }
+
     @Test
     void helpNamesTheLeaseThatIsUsed() {
         CommandLine line = Main.createCommandLine(new RunCommand(), "regente run");
         line.parseArgs("--id=1", "--peers=1=127.0.0.1:0", "sh");
-        assertThat(line.<RunCommand>getCommand().node.timing.lease()).hasSeconds(5);
+        assertThat(line.<RunCommand>getCommand().chooseLease()).hasSeconds(5);
         assertThat(line.getUsageMessage().replaceAll("\\s+", " "))
-                .contains("for this long (default: 5s)")
+                .contains("for this long (default: 5s, or 15s with")
                 .doesNotContain("level leased");
     }
 
@@ -173,7 +181,7 @@ class RunCommandIT {
             value = {
                 "-- no-such-program | there is no program no-such-program on this machine",
                 "split.yaml | did you mean 'regente sim run'?",
-                "--grace 10s -- sh | --grace 10000ms needs a --lease of 10500ms or more",
+                "--grace 10s --lease 12s -- sh | --grace 10000ms needs a --lease of 12900ms or more",
                 "--cluster x | PROGRAM",
             })
     void invalidCommandLineIsRefusedBeforeTheStart(String more, String message) {

@@ -7,6 +7,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.members.StoredMembersFormatter;
 import dev.regente.election.members.StoredVotes;
 import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.protocol.ElectionSettings.Times;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,8 +19,6 @@ import java.util.stream.Collectors;
  * word "run".
  */
 record OperatorCommands(ElectionConfig config, MemberOptions options, boolean hasNamedElections) {
-    private static final Duration USUAL_HEARTBEAT = Duration.ofMillis(100);
-    private static final Duration USUAL_TIMEOUT = Duration.ofMillis(500);
 
     /** Returns only the name of an action, for another node, whose options this one does not know. */
     String name(String action) {
@@ -48,9 +47,9 @@ record OperatorCommands(ElectionConfig config, MemberOptions options, boolean ha
     }
 
     private String formatTimes() {
-        boolean areUsual = config.heartbeat().equals(USUAL_HEARTBEAT)
-                && config.timeout().equals(USUAL_TIMEOUT)
-                && config.lease().equals(USUAL_TIMEOUT);
+        boolean areUsual = config.heartbeat().toNanos() == Times.USUAL.heartbeatNanos()
+                && config.timeout().toNanos() == Times.USUAL.timeoutNanos()
+                && config.lease().toNanos() == Times.USUAL.leaseNanos();
         return areUsual
                 ? ""
                 : formatTime("--heartbeat", config.heartbeat())
@@ -94,7 +93,9 @@ record OperatorCommands(ElectionConfig config, MemberOptions options, boolean ha
                 .map(each -> each.id().number() + "=" + each.address())
                 .collect(Collectors.joining(","));
         String command = action + " --cluster " + quote(config.cluster()) + " --peers " + quote(peers)
-                + (config.timeout().compareTo(USUAL_TIMEOUT) > 0 ? formatTime("--timeout", config.timeout()) : "");
+                + (config.timeout().toNanos() > Times.USUAL.timeoutNanos()
+                        ? formatTime("--timeout", config.timeout())
+                        : "");
         var entitled = options.memberRights().named();
         boolean isEntitled = !wasRemoved && (entitled.isEmpty() || entitled.contains(config.self()));
         if (isEntitled || !(config.security() instanceof Security.Certificates)) {

@@ -64,12 +64,13 @@ class ConfigRefusalsTest {
                 row("the timeout (199 ms) must be at least twice the heartbeat (100 ms)", b -> b.timeout(ms(199))
                         .lease(ms(1000))),
                 row("the lease (300 ms) must be longer than three heartbeats (100 ms each)", b -> b.lease(ms(300))),
-                row("the lease (500 ms) must be longer than three heartbeats (200 ms each)", b -> b.heartbeat(ms(200))
-                        .timeout(ms(2000))),
+                row(
+                        "the lease (600 ms) must be longer than three heartbeats (200 ms each)",
+                        b -> b.lease(ms(600)).heartbeat(ms(200)).timeout(ms(2000))),
                 row(
                         "the lease (500 ms) leaves a leader less than one heartbeat after the drift (500000 ppm) and the"
                                 + " margin (1 ms)",
-                        b -> b.maxClockDriftPpm(500_000).heartbeat(ms(166))),
+                        b -> b.lease(ms(500)).maxClockDriftPpm(500_000).heartbeat(ms(166))),
                 row("the clock drift must be 0 to 500000 millionths, not 500001", b -> b.maxClockDriftPpm(500_001)),
                 row("the clock drift must be 0 to 500000 millionths, not -1", b -> b.maxClockDriftPpm(-1)));
     }
@@ -212,7 +213,7 @@ class ConfigRefusalsTest {
                         "lease",
                         "500000001 ns",
                         "clock drift",
-                        "10000 ppm"));
+                        "100000 ppm"));
         assertThat(new NetworkSettings(valid().safety(Safety.TOKENS).build().config()).collectSharedSettings())
                 .doesNotContainKey("lease");
     }

@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.Mockito;
 
 class ElectionBuilderTest {
     private static final String PEERS = "1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103";
@@ -34,7 +36,8 @@ class ElectionBuilderTest {
         assertThat(config.safety()).isEqualTo(Safety.LEASED);
         assertThat(config.heartbeat()).isEqualTo(Duration.ofMillis(100));
         assertThat(config.timeout()).isEqualTo(Duration.ofMillis(500));
-        assertThat(config.lease()).isEqualTo(Duration.ofMillis(500));
+        assertThat(config.lease()).isEqualTo(Duration.ofMillis(600));
+        assertThat(config.driftPpm()).isEqualTo(100_000);
         assertThat(config.bind()).isEqualTo("127.0.0.1:7101");
         assertThat(config.preemption()).hasToString("sticky");
         assertThat(config.roster()).isEqualTo(Roster.of(3));
@@ -43,7 +46,7 @@ class ElectionBuilderTest {
     @Test
     void invalidOptionIsRejectedWithItsValue() {
         assertRefused(b -> b.heartbeat(Duration.ofMillis(200)), "200 ms");
-        assertRefused(b -> b.heartbeat(Duration.ofMillis(200)).timeout(Duration.ofSeconds(2)), "lease (500 ms)");
+        assertRefused(b -> b.heartbeat(Duration.ofMillis(200)).lease(Duration.ofMillis(500)), "lease (500 ms)");
         assertRefused(b -> b.timeout(Duration.ofMillis(150)), "timeout (150 ms) must be at least twice the heartbeat");
         assertRefused(b -> b.heartbeat(Duration.ZERO), "heartbeat");
         assertRefused(b -> b.heartbeat(Duration.ofMillis(-5)), "-5 ms");
@@ -158,5 +161,32 @@ class ElectionBuilderTest {
         assertThat(roster.member(NodeId.of(3)).role()).isEqualTo(Roster.Role.WITNESS);
         assertThat(roster.member(NodeId.of(1)).priority()).isEqualTo(10);
         assertThat(roster.member(NodeId.of(2)).priority()).isEqualTo(-5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 200, 600", "false, 5000, 6000", "false, 3600000, 3600000", "true, 500, 3600", "true, 5000, 6000"
+    })
+    void leaseThatIsNotSetFollowsTheTimeout(boolean hasDatabase, long timeoutMillis, long leaseMillis) {
+        ElectionBuilder builder = hasDatabase ? withDatabase() : valid();
+        assertThat(builder.timeout(Duration.ofMillis(timeoutMillis))
+                        .build()
+                        .config()
+                        .lease())
+                .hasMillis(leaseMillis);
+    }
+
+    /** An instance of release 0.14 refuses a candidate that states another bound than its own. */
+    @Test
+    void candidateOfALeaseStoreStatesTheDriftBoundThatThePreviousReleaseExpects() {
+        assertThat(new NetworkSettings(withDatabase().build().config()).collectSharedSettings())
+                .containsEntry("clock drift", "10000 ppm");
+        assertThat(new NetworkSettings(
+                                withDatabase().maxClockDriftPpm(100_000).build().config())
+                        .collectSharedSettings())
+                .containsEntry("clock drift", "100000 ppm");
+    }
+
+    private static ElectionBuilder withDatabase() {
+        return Election.builder("orders").register(JdbcRegister.of(Mockito.mock(DataSource.class)));
     }
 }

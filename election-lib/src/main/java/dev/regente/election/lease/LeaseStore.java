@@ -33,11 +33,11 @@ public interface LeaseStore {
     }
 
     /**
-     * Returns the lease for an election that does not configure one; the default is 3 s. The lease should outlast the
+     * Returns the shortest lease for an election that does not configure one; the default is 3.6 s. The lease should outlast the
      * usual pauses of this store.
      */
     default Duration defaultLease() {
-        return Duration.ofSeconds(3);
+        return Duration.ofMillis(3_600);
     }
 
     /**

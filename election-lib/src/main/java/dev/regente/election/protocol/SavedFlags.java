@@ -2,7 +2,7 @@ package dev.regente.election.protocol;
 
 import dev.regente.election.kernel.StateFields;
 
-/** Saves and restores the flags that earlier recordings lack. */
+/** Saves flags that are rarely set, and leaves them out of the state otherwise. */
 public final class SavedFlags {
     private SavedFlags() {}
 

@@ -258,7 +258,7 @@ final class LeaderLog {
                     + " % "
                     + (slower > 0 ? "slower" : "faster") + " than this node's clock. A difference above "
                     + formatPercent(2 * driftPpm) + " % can briefly cause two leaders. Limit how fast your time service"
-                    + " corrects the clocks (see docs/library/operations.md).");
+                    + " corrects the clocks, or raise maxClockDriftPpm.");
         }
     }
 

@@ -48,7 +48,11 @@ final class TimingCheck {
         }
         String timeout = "the timeout (" + settings.timeoutNanos() / MILLI + " ms)";
         String lease = "the lease (" + settings.barrierNanos() / MILLI + " ms)";
-        String tooShort = !exceedsLease ? timeout : exceedsTimeout ? timeout + " and " + lease : lease;
+        // The configured timeout may be longer than the lease, which then takes its place.
+        String both = settings.timeoutNanos() == settings.barrierNanos()
+                ? lease + " and any shorter timeout"
+                : timeout + " and " + lease;
+        String tooShort = !exceedsLease ? timeout : exceedsTimeout ? both : lease;
         // The advised value is twice the disk write, because the liveness guarantee requires a write to take at most
         // half of the timeout or lease, plus 1.5 times the heartbeat interval and the round trip, as a margin for clock
         // drift and jitter. It is rounded up to the next 100 ms.
@@ -56,6 +60,10 @@ final class TimingCheck {
         return Optional.of("a round trip to a majority takes " + roundTripNanos / MILLI + " ms"
                 + (writeNanos < MILLI ? "" : " and a disk write " + writeNanos / MILLI + " ms")
                 + ", which is too slow with a heartbeat of " + settings.heartbeatNanos() / MILLI + " ms: raise "
-                + tooShort + " to " + advisedMillis + " ms or more on all nodes");
+                + tooShort + " to " + advisedMillis + " ms or more on all nodes"
+                + (exceedsLease
+                        ? ". Because clocks may drift, a leader trusts only "
+                                + settings.leadershipValidityNanos() / MILLI + " ms of the present lease"
+                        : ""));
     }
 }

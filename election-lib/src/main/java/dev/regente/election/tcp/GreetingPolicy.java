@@ -250,8 +250,8 @@ final class GreetingPolicy {
             names.remove(MEMBERS);
         }
         if (config.facts().containsKey("register")) {
-            // The lease durations may differ, because the lease store records the duration of the current holder.
-            names.remove("lease");
+            // The lease store records the lease of the current holder, which allows for drift by itself.
+            names.removeAll(SettingChanges.LEASE_FACTS);
         }
         if (changes.mayLeasesDiffer()) {
             names.removeAll(SettingChanges.LEASE_FACTS);

@@ -33,8 +33,8 @@ import dev.regente.election.protocol.ElectionMessage.VoteRefused;
 import dev.regente.election.protocol.ElectionNotice.LeaderChanged;
 import dev.regente.election.protocol.ElectionNotice.Suspected;
 import dev.regente.election.protocol.ElectionNotice.Trusted;
-import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.RecordedEffects.Sent;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.ArrayList;
@@ -293,7 +293,7 @@ class CampaignTest {
     @ParameterizedTest
     @CsvSource({"1, 0, false", "4, 0, true", "1, 1, true"})
     void candidateGivesWayAfterLosingThreeTiesOrTerms(int rival, long lead, boolean givesWay) {
-        node.settings = ElectionSettings.of(N3, Roster.of(4), SafetyLevel.LEASED);
+        node.settings = RoundTimes.settings(N3, Roster.of(4), SafetyLevel.LEASED);
         node.removed = Set.of(Rule.PRE_CHECK);
         node.start(admitted());
         node.fire(Follower.START_GRACE);
@@ -311,7 +311,7 @@ class CampaignTest {
 
     @Test
     void voteOfAPeerThatHasForgottenItIsDiscarded() {
-        node.settings = ElectionSettings.of(N3, Roster.of(5), SafetyLevel.LEASED);
+        node.settings = RoundTimes.settings(N3, Roster.of(5), SafetyLevel.LEASED);
         node.start(admitted());
         node.receive(1, new VoteGranted(1, node.campaign(1, 2)));
         node.receive(1, 1, 2, new Greeting(null, 0, 0, 3, false, false));
@@ -321,7 +321,7 @@ class CampaignTest {
 
     @Test
     void diskThatReplacesAForgetfulOneCounts() {
-        node.settings = ElectionSettings.of(N3, Roster.of(5), SafetyLevel.LEASED);
+        node.settings = RoundTimes.settings(N3, Roster.of(5), SafetyLevel.LEASED);
         node.start(admitted());
         long term = node.campaign(1, 2);
         node.receive(1, new VoteGranted(1, term));

@@ -13,7 +13,7 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
-import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.election.ring.RingNominator;
 import java.util.ArrayDeque;
@@ -140,7 +140,7 @@ final class ClonedCluster {
             this.disk = disk;
             this.copy = copy;
             this.kernel = new ElectionKernel(
-                    ElectionSettings.of(id, Roster.of(size), safety),
+                    RoundTimes.settings(id, Roster.of(size), safety),
                     isRing ? RingNominator::new : BullyNominator::new);
         }
 

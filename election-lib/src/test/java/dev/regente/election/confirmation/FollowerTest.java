@@ -33,9 +33,9 @@ import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
 import dev.regente.election.protocol.ElectionNotice.LeaderChanged;
-import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RecordedEffects.Sent;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.election.protocol.Stagger;
 import java.lang.reflect.Proxy;
@@ -205,7 +205,7 @@ class FollowerTest {
     @Test
     void nodeOfALargeClusterWaitsForItsTurn() {
         node.settings =
-                ElectionSettings.of(N3, Roster.of(5), SafetyLevel.LEASED).withStagger(true);
+                RoundTimes.settings(N3, Roster.of(5), SafetyLevel.LEASED).withStagger(true);
         node.start(admitted());
         node.on(new Event.LinkUp<>(NodeId.of(4)));
         node.heartbeat(5, 1);

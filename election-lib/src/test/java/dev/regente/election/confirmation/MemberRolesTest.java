@@ -19,8 +19,8 @@ import dev.regente.election.protocol.ElectionMessage.HandOffDeclined;
 import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
-import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.PreemptionPolicy;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class MemberRolesTest {
     private final ScriptedKernel node = new ScriptedKernel();
 
     private void start(Role role, int priority) {
-        node.settings = ElectionSettings.of(N3, Roster.of(3).with(new Member(N3, role, priority)), SafetyLevel.LEASED)
+        node.settings = RoundTimes.settings(N3, Roster.of(3).with(new Member(N3, role, priority)), SafetyLevel.LEASED)
                 .withPreemption(PreemptionPolicy.afterStable(4_000 * MILLI));
         node.start(admitted());
     }

@@ -8,8 +8,8 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionAsk;
-import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.RecordedEffects;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ class NonVotingAtStartTest {
     void reasonIsTheSameBeforeAndAfterTheFirstWriteIsDurable(int voters, Disk disk, String expected) {
         RecordedEffects effects = new RecordedEffects();
         ElectionKernel kernel =
-                new ElectionKernel(ElectionSettings.of(N1, Roster.of(voters), SafetyLevel.LEASED), BullyNominator::new);
+                new ElectionKernel(RoundTimes.settings(N1, Roster.of(voters), SafetyLevel.LEASED), BullyNominator::new);
         assertThat(kernel.findNonVotingReason()).as("before the disk is read").isNull();
 
         kernel.on(new Event.Started<>(contentsOf(disk), IDENTITY), effects);
@@ -62,7 +62,7 @@ class NonVotingAtStartTest {
     void onlyVoterNamesAFirstWriteThatHangsAndThenFails() {
         RecordedEffects effects = new RecordedEffects();
         ElectionKernel kernel =
-                new ElectionKernel(ElectionSettings.of(N1, Roster.of(1), SafetyLevel.LEASED), BullyNominator::new);
+                new ElectionKernel(RoundTimes.settings(N1, Roster.of(1), SafetyLevel.LEASED), BullyNominator::new);
         kernel.on(new Event.Started<>(contentsOf(Disk.NEW), IDENTITY), effects);
         assertThat(kernel.findObstacle().cause()).isEqualTo(NonVoting.Cause.STARTING);
         kernel.on(new Event.Asked<>(new ElectionAsk.DiskProblem("a write hangs")), effects);

@@ -8,7 +8,7 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatNack;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
-import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +24,7 @@ class RenewalCheckTest {
     private final ScriptedKernel node = new ScriptedKernel();
 
     private void leadWithRenewedTerm(SafetyLevel safety) {
-        node.settings = ElectionSettings.of(N3, Roster.of(3), safety);
+        node.settings = RoundTimes.settings(N3, Roster.of(3), safety);
         node.start(admitted());
         node.lead();
         node.effects.pass(10);

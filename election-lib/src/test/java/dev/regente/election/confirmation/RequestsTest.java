@@ -26,8 +26,8 @@ import dev.regente.election.protocol.ElectionNotice.Halted;
 import dev.regente.election.protocol.ElectionNotice.HandOffWanted;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.ElectionNotice.Revoked;
-import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.RecordedEffects.Sent;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
 import java.util.stream.Stream;
@@ -127,7 +127,7 @@ class RequestsTest {
     @ParameterizedTest
     @CsvSource({"LEASED, false", "TOKENS, true"})
     void stoppedClockEndsOnlyALease(SafetyLevel safety, boolean leads) {
-        node.settings = ElectionSettings.of(N3, Roster.of(3), safety);
+        node.settings = RoundTimes.settings(N3, Roster.of(3), safety);
         node.start(admitted());
         node.lead();
         node.ask(new ElectionAsk.ClockGap(MILLI));
@@ -207,7 +207,7 @@ class RequestsTest {
     @ParameterizedTest
     @CsvSource({"WITNESS, witness, true", "OBSERVER, observer, false"})
     void roleDecidesWhetherTheNodeVotes(Roster.Role role, String whyIneligible, boolean votes) {
-        node.settings = ElectionSettings.of(N3, Roster.of(3).with(new Roster.Member(N3, role, 0)), SafetyLevel.LEASED);
+        node.settings = RoundTimes.settings(N3, Roster.of(3).with(new Roster.Member(N3, role, 0)), SafetyLevel.LEASED);
         node.start(admitted());
         assertThat(node.fire(Follower.START_GRACE)).isEmpty();
         assertThat(node.kernel.whyIneligible()).isEqualTo(whyIneligible);

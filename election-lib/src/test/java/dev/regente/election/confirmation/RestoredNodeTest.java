@@ -17,8 +17,8 @@ import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.Marked;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
 import dev.regente.election.protocol.ElectionNotice.MembersChanged;
-import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.RecordedEffects;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ class RestoredNodeTest {
     private void start(int voters) {
         effects = new RecordedEffects();
         kernel =
-                new ElectionKernel(ElectionSettings.of(N1, Roster.of(voters), SafetyLevel.LEASED), BullyNominator::new);
+                new ElectionKernel(RoundTimes.settings(N1, Roster.of(voters), SafetyLevel.LEASED), BullyNominator::new);
         TermRecord empty = TermRecord.createEmpty(N1, DISK);
         TermRecord record = empty.with(empty.disk().asAdmitted());
         kernel.on(

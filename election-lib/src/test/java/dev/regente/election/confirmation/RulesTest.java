@@ -30,6 +30,7 @@ import dev.regente.election.protocol.ElectionNotice.Revoked;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.RecordedEffects;
 import dev.regente.election.protocol.RecordedEffects.Sent;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ class RulesTest {
     private static final NodeId N1 = NodeId.of(1);
     private static final NodeId N2 = NodeId.of(2);
     private static final NodeId N3 = NodeId.of(3);
-    private static final ElectionSettings SETTINGS = ElectionSettings.of(N3, Roster.of(3), SafetyLevel.LEASED);
+    private static final ElectionSettings SETTINGS = RoundTimes.settings(N3, Roster.of(3), SafetyLevel.LEASED);
 
     private final RecordedEffects effects = new RecordedEffects();
     private ElectionKernel kernel = started(record());

@@ -25,6 +25,7 @@ import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RecordedEffects;
 import dev.regente.election.protocol.RecordedEffects.Sent;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
@@ -45,7 +46,7 @@ final class ScriptedKernel {
     static final long MILLI = 1_000_000;
 
     final RecordedEffects effects = new RecordedEffects();
-    ElectionSettings settings = ElectionSettings.of(N3, Roster.of(3), SafetyLevel.LEASED);
+    ElectionSettings settings = RoundTimes.settings(N3, Roster.of(3), SafetyLevel.LEASED);
     Set<Rule> removed = Set.of();
     Function<Nominator.Confirmation, Nominator> algorithm = BullyNominator::new;
     ElectionKernel kernel;

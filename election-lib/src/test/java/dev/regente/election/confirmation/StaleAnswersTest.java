@@ -25,10 +25,10 @@ import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
-import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.NominatingNode;
 import dev.regente.election.protocol.RecordedEffects;
 import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.election.ring.RingNominator;
 import java.util.List;
@@ -193,7 +193,7 @@ class StaleAnswersTest {
         RecordedEffects effects = new RecordedEffects();
         NodeId store = NodeId.of(64);
         LeaseKernel kernel = new LeaseKernel(
-                ElectionSettings.of(ScriptedKernel.N1, Roster.of(1), SafetyLevel.LEASED),
+                RoundTimes.settings(ScriptedKernel.N1, Roster.of(1), SafetyLevel.LEASED),
                 store,
                 BullyNominator::new,
                 Set.of());

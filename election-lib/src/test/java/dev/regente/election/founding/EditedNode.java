@@ -23,6 +23,7 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.election.ring.RingNominator;
 import dev.regente.election.tcp.SimulatedConnections;
@@ -79,7 +80,7 @@ final class EditedNode {
                         each, cluster.observers.contains(each) ? Roster.Role.OBSERVER : Roster.Role.VOTER))
                 .toList();
         Roster roster = new Configuration(0, 0, members).toRoster(id);
-        ElectionSettings usual = ElectionSettings.of(id, roster, SafetyLevel.LEASED);
+        ElectionSettings usual = RoundTimes.settings(id, roster, SafetyLevel.LEASED);
         electionSettings = new ElectionSettings(
                 id, roster, usual.safety(), usual.times(), usual.preemption(), false, disk.identity < 0);
         election = addElection().kernel;

@@ -17,6 +17,7 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.PreemptionPolicy;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.election.ring.RingNominator;
@@ -252,7 +253,7 @@ final class TraceCluster {
     private void cluster(String[] words) {
         int count = Integer.parseInt(words[2].substring("nodes=".length()));
         roster = Roster.of(count);
-        settings = ElectionSettings.of(
+        settings = RoundTimes.settings(
                 NodeId.of(1), roster, SafetyLevel.valueOf(words[1].toUpperCase(java.util.Locale.ROOT)));
         for (int i = 3; i < words.length; i++) {
             String[] option = words[i].split("=", 2);

@@ -19,7 +19,7 @@ public enum FaultKind {
     UNRELIABLE_NETWORK,
     /** The disk writes of a node are delayed by up to one election timeout. */
     SLOW_DISK,
-    /** During the whole run, the clocks drift by up to as much as the library tolerates. */
+    /** During the whole run, the clocks drift by up to as much as the nodes tolerate. */
     CLOCK_DRIFT,
     /**
      * An operator asks the library to transfer the leadership, to make the leader step down, or to jump to a higher

@@ -154,7 +154,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
 
     /**
      * Sets the heartbeat interval, the timeout and the lease. By default the timeout is chosen at random from 200 to
-     * 500 ms, and the lease from 500 ms to 2.5 s.
+     * 500 ms, and the lease from 500 ms to 2.5 s. Leases allow for a clock drift of 1 %, unless you {@link #set} {@code
+     * cluster.max-clock-drift}.
      */
     public FaultScenarios times(Duration heartbeat, Duration timeout, Duration lease) {
         return set(

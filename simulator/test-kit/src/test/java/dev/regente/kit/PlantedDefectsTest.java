@@ -77,7 +77,7 @@ class PlantedDefectsTest {
     @ParameterizedTest
     @FieldSource("ENDED_FAULTS")
     void leaderThatAllowsForHalfOfTheDriftIsCaught(String fault) {
-        String faults = fault + ", { at: 2s, drift-clock: all, by: 1% }, { at: 2s, drift-clock: 5, by: -1% },"
+        String faults = fault + ", { at: 2s, drift-clock: all, by: 10% }, { at: 2s, drift-clock: 5, by: -10% },"
                 + " { at: 5s, cut: 5--any, silent: true }";
 
         assertThat(run(PlantedDefect.NONE, "lease: 3s", "9s", faults).firstFailure())

@@ -53,16 +53,16 @@ class NodeOptionsTest {
         Server server = parse();
         assertThat(server.timing.heartbeat()).isEqualTo(Duration.ofMillis(100));
         assertThat(server.timing.timeout()).isEqualTo(Duration.ofMillis(500));
-        assertThat(server.timing.lease()).isEqualTo(Duration.ofMillis(500));
+        assertThat(server.timing.lease()).isEqualTo(Duration.ofMillis(600));
         assertThat(server.security.security()).isEqualTo(Security.NONE);
         assertThat(server.security.insecure()).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "--timeout 5s, 100, 5000, 500",
-        "--timeout 100ms, 20, 100, 500",
-        "--heartbeat 300ms, 300, 1500, 1500",
+        "--timeout 5s, 100, 5000, 6000",
+        "--timeout 100ms, 20, 100, 600",
+        "--heartbeat 300ms, 300, 1500, 1800",
         "--lease 2s, 100, 500, 2000",
     })
     void missingTimesAreDerivedFromGivenOnes(String args, long heartbeat, long timeout, long lease) {

@@ -23,7 +23,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param algorithm Algorithm that chooses the candidate: bully or ring.
  * @param heartbeat Time between two heartbeats of a leader.
  * @param timeout Time without a heartbeat after which a leader is suspected. A leader survives only a pause that is shorter than both the timeout and the lease.
- * @param lease Duration of the leader's lease, at the safety level leased. The default is 3s with a database, and 15s with Kubernetes.
+ * @param lease Duration of the leader's lease, at the safety level leased. If it is not set, it is at least six fifths of the timeout, and at least 3600ms with a database and 15s with Kubernetes.
  * @param key File with the key that the nodes share, which the command "regente key" creates.
  * @param insecure Whether nodes on other machines may take part without a key.
  * @param slots Directory in which the runs of scheduled jobs are recorded, if all nodes run on one machine. By default the runs are recorded in the application's database.
@@ -46,7 +46,7 @@ public record ElectionProperties(
         @DefaultValue("bully") Algorithm algorithm,
         @DefaultValue("100ms") Duration heartbeat,
         @DefaultValue("500ms") Duration timeout,
-        @DefaultValue("500ms") Duration lease,
+        @DefaultValue("600ms") Duration lease,
         @Nullable Path key,
         @DefaultValue("false") boolean insecure,
         @Nullable Path slots,

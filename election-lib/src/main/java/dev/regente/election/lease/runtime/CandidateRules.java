@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * list. Reads no clock.
  */
 final class CandidateRules {
-    private static final Pattern LEASE = Pattern.compile(", lease \\d{1,16} (?:ms|ns)");
+    private static final Pattern LEASE = Pattern.compile(", (?:lease \\d{1,16} (?:ms|ns)|clock drift \\d{1,6} ppm)");
 
     private final long silenceNanos;
     private Map<Long, Seen> seen = new HashMap<>();
@@ -27,11 +27,11 @@ final class CandidateRules {
 
     /**
      * Returns whether two processes can take part in the same election, which requires equal settings. Only their lease
-     * durations may differ.
+     * durations and drift bounds may differ.
      */
     static boolean areCompatible(Candidate one, Candidate other) {
-        String withoutLease = LEASE.matcher(one.settings()).replaceFirst("");
-        return withoutLease.equals(LEASE.matcher(other.settings()).replaceFirst(""));
+        String withoutLease = LEASE.matcher(one.settings()).replaceAll("");
+        return withoutLease.equals(LEASE.matcher(other.settings()).replaceAll(""));
     }
 
     /**

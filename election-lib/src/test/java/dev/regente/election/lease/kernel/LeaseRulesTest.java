@@ -26,11 +26,11 @@ import dev.regente.election.protocol.ElectionNotice.LeaderChanged;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.ElectionNotice.Revoked;
 import dev.regente.election.protocol.ElectionNotice.Suspected;
-import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RecordedEffects;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.election.ring.RingNominator;
 import java.util.List;
@@ -51,7 +51,7 @@ class LeaseRulesTest {
     private static final NodeId N3 = NodeId.of(3);
     private static final int REGISTER = 64;
     private static final long OWN_LEASE_NANOS =
-            ElectionSettings.of(N3, Roster.of(3), SafetyLevel.LEASED).leadershipValidityNanos();
+            RoundTimes.settings(N3, Roster.of(3), SafetyLevel.LEASED).leadershipValidityNanos();
 
     private final RecordedEffects effects = new RecordedEffects();
     private LeaseKernel kernel = started(SafetyLevel.LEASED);
@@ -64,7 +64,7 @@ class LeaseRulesTest {
     private LeaseKernel started(SafetyLevel level, Function<Nominator.Confirmation, Nominator> algorithm) {
         Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
         LeaseKernel started =
-                new LeaseKernel(ElectionSettings.of(N3, alone, level), NodeId.of(REGISTER), algorithm, Set.of());
+                new LeaseKernel(RoundTimes.settings(N3, alone, level), NodeId.of(REGISTER), algorithm, Set.of());
         started.on(new Event.Started<>(Restored.NOTHING, 3), effects);
         return started;
     }
@@ -375,7 +375,7 @@ class LeaseRulesTest {
         clear();
         Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
         kernel = new LeaseKernel(
-                ElectionSettings.of(N3, alone, SafetyLevel.LEASED),
+                RoundTimes.settings(N3, alone, SafetyLevel.LEASED),
                 "API server",
                 intervalMillis * 1_000_000,
                 BullyNominator::new);
@@ -428,7 +428,7 @@ class LeaseRulesTest {
         kernel = new LeaseKernel(
                 "database",
                 new LeaseStateMachine(
-                        ElectionSettings.of(N3, alone, SafetyLevel.LEASED),
+                        RoundTimes.settings(N3, alone, SafetyLevel.LEASED),
                         NodeId.of(REGISTER),
                         BullyNominator::new,
                         identity -> holdersMillis * 1_000_000,

@@ -33,14 +33,16 @@ public final class LibrarySettings {
     }
 
     /**
-     * Returns the timing settings for the election library. The library's drift bound is twice the drift of the
-     * simulated clocks, or equal to it with {@link #DRIFT_AT_LIMIT}, and at least 1%.
+     * Returns the timing settings for the election library. The library's drift bound is that of the cluster, but at
+     * least twice the drift of the simulated clocks. With {@link #DRIFT_AT_LIMIT} it is the drift of those clocks, but at
+     * least 1 %.
      */
     public static Times times(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
         long driftPpb = scenario.clocks().driftPpb();
-        long wantedPpm = isOn(cluster, DRIFT_AT_LIMIT) ? (driftPpb + 999) / 1_000 : driftPpb / 500;
-        long driftPpm = Math.max(Times.USUAL.driftPpm(), wantedPpm);
+        long driftPpm = isOn(cluster, DRIFT_AT_LIMIT)
+                ? Math.max(10_000, (driftPpb + 999) / 1_000)
+                : Math.max(cluster.maxDriftPpm(), driftPpb / 500);
         return new Times(
                 cluster.heartbeatNanos(),
                 cluster.timeoutNanos(),

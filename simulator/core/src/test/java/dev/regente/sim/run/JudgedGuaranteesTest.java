@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An excuse is as large as its cause, and ends with it. L1 allows 9 s for an election. */
+/** An excuse is as large as its cause, and ends with it. L1 allows 9.2 s for an election. */
 class JudgedGuaranteesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -22,8 +22,8 @@ class JudgedGuaranteesTest {
         safety: leased      | { at: 5s, crash: leader }                            | [S1, S2]     | []           |
         safety: leased      | { at: 11990ms, crash: leader }                       | [S1, S2]     | [L1]         | before the deadline
         safety: leased      | { at: 1s, crash: [2, 3] }                            | [S1, S2]     | [L1]         | no node that may lead
-        safety: leased      | { at: 1s, drift-clock: 1, by: -1% }                  | [L1, S1, S2] | []           |
-        safety: leased      | { at: 1s, drift-clock: 1, by: -10001ppm }            | [S1]         | [L1, S2]     | clock-bound
+        safety: leased      | { at: 1s, drift-clock: 1, by: -10% }                 | [L1, S1, S2] | []           |
+        safety: leased      | { at: 1s, drift-clock: 1, by: -100001ppm }           | [S1]         | [L1, S2]     | clock-bound
         safety: leased      | { at: 1s, jump-clock: 1, by: 1s }                    | [S1]         | [L1, S2]     | clock-bound
         safety: leased      | { at: 1s, slow-link: any--any, by: 190ms }           | [L1, S1, S2] | []           |
         safety: leased      | { at: 1s, slow-link: any--any, by: 200ms }           | [S1, S2]     | [L1]         | no-message-faults
@@ -43,7 +43,7 @@ class JudgedGuaranteesTest {
         down: [1]           | { at: 1s, crash: [2, 3] }, { at: 2s, restart: 1 }    | [S1, S2]     | [L1]         | no node that may lead
         down: [1]           | { at: 1s, jump-clock: 1, by: 1s }                    | [L1, S1, S2] | []           |
         down: [1]           | { at: 1s, suspend: 1, for: 1s }                      | [L1, S1, S2] | []           |
-        safety: leased      | { at: 0s, drift-clock: leader, by: 5% }              | [L1, S1, S2] | []           |
+        safety: leased      | { at: 0s, drift-clock: leader, by: 15% }             | [L1, S1, S2] | []           |
         safety: leased      | { at: 0s, restore: leader, to: 1s ago, silent: true } | [L1, S1, S2] | []          |
         safety: leased      | { at: 1s, restart: 1, as: 2 }                        | [L1, S1, S2] | []           |
         """)

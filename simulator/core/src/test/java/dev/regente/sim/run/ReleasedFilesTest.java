@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,7 +77,13 @@ class ReleasedFilesTest {
         assertThat(scenarios).hasSize(count + 1);
         for (int i = 1; i < scenarios.length; i++) {
             String[] digestAndYaml = scenarios[i].split("\n", 2);
-            if (!ScenarioYaml.read("scenario " + i, digestAndYaml[1]).digest().equals(digestAndYaml[0])) {
+            // Those releases had a default lease of 500 ms.
+            List<ScenarioSetting> lease = digestAndYaml[1].matches("(?s).*[\\s{,]lease:.*")
+                    ? List.of()
+                    : List.of(ScenarioSetting.parse("cluster.lease=500ms"));
+            if (!ScenarioYaml.read("scenario " + i, digestAndYaml[1], lease)
+                    .digest()
+                    .equals(digestAndYaml[0])) {
                 others.add(digestAndYaml[1]);
             }
         }

@@ -59,7 +59,7 @@ record DistantNodes(
         String yaml = """
                 seed: %d
                 until: %dms
-                cluster: { algorithm: %s, safety: %s, nodes: %d, heartbeat: %dms, timeout: %dms, lease: %dms, settings: { %s } }
+                cluster: { algorithm: %s, safety: %s, nodes: %d, heartbeat: %dms, timeout: %dms, lease: %dms, max-clock-drift: 1%%, settings: { %s } }
                 network: { latency: { uniform: [1ms, 5ms] } }
                 faults: %s
                 """.formatted(

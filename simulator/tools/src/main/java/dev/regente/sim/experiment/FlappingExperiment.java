@@ -90,7 +90,7 @@ public final class FlappingExperiment implements Experiment {
                 # A preferred leader that keeps crashing
 
                 The preferred leader, which is the highest of five nodes, crashes and restarts repeatedly for 10 \
-                minutes of virtual time. Heartbeat 100 ms, timeout 500 ms, lease 500 ms. With `afterStable(3 s)`, it \
+                minutes of virtual time. Heartbeat 100 ms, timeout 500 ms, lease 600 ms. With `afterStable(3 s)`, it \
                 must be up for 3 s before it takes the leadership back. Each cell shows the number of leader \
                 changes, and in brackets how many of them made the preferred leader lead (minimum to maximum of %d \
                 runs).

@@ -16,7 +16,7 @@ public final class OneWayCuts implements Experiment {
     private static final String SCENARIO = """
             name: one-way cuts
             until: 30s
-            cluster: { nodes: 5, initial-leader: 5 }
+            cluster: { nodes: 5, initial-leader: 5, lease: 500ms, max-clock-drift: 1%% }
             workload: { app: register }  # tells how long somebody led
             faults: [{ at: 5s, cut: %s }]
             """;

@@ -17,6 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -246,6 +248,13 @@ class ReplayCommandTest extends CommandTest {
         String text = Files.readString(file);
         assertRejected(text.substring(0, text.length() / 2), "the recorded run is cut off: its last line is missing");
         assertRejected(text.replace("digest ", "digest 0"), "the recorded run is damaged: its checksum does not match");
+        String other =
+                text.substring(0, text.lastIndexOf("\nend ") + 1).replaceFirst("digest [0-9a-f]{4}", "digest 0000");
+        CRC32 crc = new CRC32();
+        crc.update(other.getBytes(StandardCharsets.UTF_8));
+        assertRejected(
+                other + String.format(Locale.ROOT, "end %08x%n", crc.getValue()),
+                "the scenario in the recorded run does not match its digest");
         assertRejected(
                 text.replace("regente-run 12", "regente-run 13"),
                 "recorded by another version of Regente, in the format \"regente-run 13\"");

@@ -39,10 +39,10 @@ class RunPrinterTest extends CommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         en | 1s, crash: leader         | all held
-        en | 2990ms, crash: leader     | all held; not judged: L1 (the run ends before the deadline, 11.990 s)
+        en | 2990ms, crash: leader     | all held; not judged: L1 (the run ends before the deadline, 12.190 s)
         en | 1s, jump-clock: 1, by: 1s | what was checked held; not judged: S2, L1 (outside the assumptions: clock-bound: a clock jumped)
         pt | 1s, jump-clock: 1, by: 1s | as verificações feitas passaram; sem avaliação: S2, L1 (a execução não cumpre a hipótese de relógios confiáveis: um relógio saltou)
-        pt | 2990ms, crash: leader     | todas as verificações passaram; sem avaliação: L1 (a execução termina antes do prazo, 11,990 s)
+        pt | 2990ms, crash: leader     | todas as verificações passaram; sem avaliação: L1 (a execução termina antes do prazo, 12,190 s)
         """)
     void lastLineNamesTheGuaranteesThatWereNotJudged(String language, String fault, String line) throws Exception {
         Path scenario =

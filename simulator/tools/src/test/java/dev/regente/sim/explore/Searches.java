@@ -16,6 +16,11 @@ import java.util.List;
 
 /** Searches and models for tests: one thread, no progress messages. */
 public final class Searches {
+    /** A clock jump is half of this timeout and lease, and the kernel allows for a drift of 10,000 ppm. */
+    private static final Scenario.Cluster CLUSTER = Scenario.Cluster.DEFAULT
+            .withTimes(100_000_000, 500_000_000, 500_000_000)
+            .withMaxDriftPpm(10_000);
+
     /** One thread. */
     public static final SearchLimits LIMITS = SearchLimits.defaults().withThreads(1);
 
@@ -34,7 +39,7 @@ public final class Searches {
 
     /** An election of three nodes. */
     public static KernelModel election(String algorithm, String safety, String bounds) {
-        Scenario.Cluster cluster = Scenario.Cluster.DEFAULT.withNodes(3).with(algorithm, safety);
+        Scenario.Cluster cluster = CLUSTER.withNodes(3).with(algorithm, safety);
         return ScenarioModelFactory.createModel(
                 Scenario.of("explored", "election").with(cluster), Bounds.parse(bounds));
     }
@@ -46,7 +51,7 @@ public final class Searches {
             changes.add(new Fault.Members(
                     changes.size(), set.stream().map(NodeId::of).toList()));
         }
-        Scenario.Cluster cluster = Scenario.Cluster.DEFAULT.withNodes(nodes).with("bully", safety);
+        Scenario.Cluster cluster = CLUSTER.withNodes(nodes).with("bully", safety);
         return ScenarioModelFactory.createModel(
                 Scenario.of("explored", "election").with(cluster).withFaults(changes), Bounds.parse(bounds));
     }

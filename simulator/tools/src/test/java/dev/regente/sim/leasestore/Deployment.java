@@ -134,7 +134,8 @@ final class Deployment {
     ElectionSettings settings(Instance instance) {
         Roster alone = new Roster(List.of(new Roster.Member(instance.id, Roster.Role.VOTER, instance.priority)));
         return ElectionSettings.of(instance.id, alone, isLeased ? SafetyLevel.LEASED : SafetyLevel.TOKENS)
-                .withTimes(heartbeat, timeout, instance.lease);
+                .withTimes(heartbeat, timeout, instance.lease)
+                .withDriftPpm(10_000);
     }
 
     /** Returns the time between two renewals, as the real store asks for it. */

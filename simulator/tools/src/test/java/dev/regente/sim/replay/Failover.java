@@ -27,7 +27,7 @@ record Failover(double messagesPerNode, double millis) {
     static Scenario scenario(String algorithm, String safety, int nodes, boolean silent, String latency) {
         return ScenarioYaml.read("failover", """
                 until: 2s
-                cluster: { algorithm: %s, safety: %s, nodes: %d, initial-leader: 1 }
+                cluster: { algorithm: %s, safety: %s, nodes: %d, initial-leader: 1, lease: 500ms, max-clock-drift: 1%% }
                 network: { latency: %s }
                 faults: [{ at: 1s, crash: leader, silent: %s }]
                 """.formatted(algorithm, safety, nodes, latency, silent));

@@ -219,7 +219,7 @@ class RegisterSweepTest {
         ScenarioRun.Outcome outcome = run("""
                 name: at rest
                 until: 60s
-                cluster: { algorithm: database, nodes: 9, lease: 1s }
+                cluster: { algorithm: database, nodes: 9, lease: 1s, max-clock-drift: 1% }
                 """);
         assertThat(requests(outcome)).isBetween(180L, 220L);
     }

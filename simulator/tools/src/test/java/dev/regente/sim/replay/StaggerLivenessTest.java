@@ -119,7 +119,7 @@ class StaggerLivenessTest {
         Scenario scenario = ScenarioYaml.read("slow-campaigns.yaml", """
                 seed: 187659842
                 until: 18400ms
-                cluster: { algorithm: bully, safety: leased, nodes: 11, lease: 350ms }
+                cluster: { algorithm: bully, safety: leased, nodes: 11, lease: 350ms, max-clock-drift: 1% }
                 network: { latency: 119770us }
                 storage: { sync: 168666174ns }
                 faults:

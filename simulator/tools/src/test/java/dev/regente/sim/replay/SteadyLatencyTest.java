@@ -74,7 +74,7 @@ class SteadyLatencyTest {
     private static Scenario rivals(String algorithm, String safety, int nodes, String latency, String sync) {
         return ScenarioYaml.read("rivals.yaml", """
                 until: 10s
-                cluster: { algorithm: %s, safety: %s, nodes: %s, heartbeat: 30ms, timeout: 500ms, lease: 500ms }
+                cluster: { algorithm: %s, safety: %s, nodes: %s, heartbeat: 30ms, timeout: 500ms, lease: 600ms }
                 network: { latency: %s }
                 storage: { sync: %s }
                 """.formatted(algorithm, safety, nodes, latency, sync));
@@ -85,9 +85,9 @@ class SteadyLatencyTest {
         "tokens, 500ms, 199ms, 249ms, ",
         "tokens, 500ms, 201ms, 1ms, longer than the timeout",
         "tokens, 500ms, 1ms, 250ms, a disk write",
-        "leased, 500ms, 194ms, 244ms, ",
-        "leased, 500ms, 195ms, 1ms, the leader's lease",
-        "leased, 500ms, 1ms, 245ms, a disk write",
+        "leased, 600ms, 194ms, 244ms, ",
+        "leased, 600ms, 196ms, 1ms, the leader's lease",
+        "leased, 600ms, 1ms, 246ms, a disk write",
         "leased, 3s, 199ms, 249ms, "
     })
     void simulatorKnowsTheEdge(String safety, String lease, String latency, String sync, String excuse) {

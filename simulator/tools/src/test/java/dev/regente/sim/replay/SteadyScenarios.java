@@ -38,7 +38,8 @@ final class SteadyScenarios {
                 .with(Scenario.Cluster.DEFAULT
                         .withNodes(List.of(3, 3, 4, 5, 5, 7).get(draw.choose(6)))
                         .with(algorithm.scenarioName(), safety)
-                        .withTimes(heartbeat, timeout, lease));
+                        .withTimes(heartbeat, timeout, lease)
+                        .withMaxDriftPpm(10_000));
         long limit = safety.equals("leased")
                 ? Math.min(timeout, LibrarySettings.times(base).ownLeaseNanos())
                 : timeout;
