@@ -124,7 +124,6 @@ class ImportPageIT extends PagesFixture {
 
     @Test
     void encodingAndMissingDatesAreAskedAboutOnce() throws Exception {
-        // The return keeps the total that the other tests expect.
         String text =
                 "Loja;Vendedor;Descrição;Valor\nmartins-1;45678901234;Pão;%1$d,00\nmartins-1;45678901234;Pão;-%1$d,00\n";
         openImport();
@@ -145,6 +144,11 @@ class ImportPageIT extends PagesFixture {
         browser.await("document.getElementById('import-file').disabled === false");
         browser.find("#import-file").sendKeys(second.toString());
         browser.awaitText("#import", "next.csv: 2 vendas", "IBM850, por exemplo: Pão");
+
+        // The other tests expect the sample sales.
+        SalesClient manager = cluster.client();
+        manager.login(TestShop.MANAGER, "demo");
+        manager.voidOrRestoreImport(manager.fetchImports().at("/imports/0/id").asText(), "teste", false, false);
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
