@@ -93,7 +93,8 @@ public final class KubernetesLeases implements LeaseStore {
      *
      * <ul>
      *   <li>Credentials may rotate without a restart. Token files, the CA file and client certificates are read again
-     *       for each request, also in a pod.
+     *       for each request, also in a pod. A token or client certificate inside the kubeconfig is read again when the
+     *       API server refuses it. The context, its server and its user stay those of the start.
      *   <li>A slow {@code exec} plugin delays no renewal. Regente runs the plugin again in the background when half of
      *       the time until its token expires has passed. The plugin may take up to 30 s. If the kubeconfig sets
      *       {@code provideClusterInfo}, the plugin gets the description of the Kubernetes cluster.

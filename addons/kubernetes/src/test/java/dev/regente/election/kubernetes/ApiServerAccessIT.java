@@ -5,6 +5,7 @@ import static dev.regente.election.kubernetes.TestCluster.server;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionStartException;
@@ -115,6 +116,39 @@ class ApiServerAccessIT {
         String user = "client-certificate: client.crt, client-key-data: "
                 + Base64.getEncoder().encodeToString(Files.readAllBytes(key));
         assertThat(as(user).open(cluster).candidates()).isEmpty();
+    }
+
+    @Test
+    void renewedTokenInAKubeconfigIsRead() throws Exception {
+        Path config = server().writeKubeconfig(cluster, server().port(), "default", "token: expired-token");
+        Session session = KubernetesLeases.fromKubeconfig(config).open(cluster);
+        assertThatThrownBy(session::candidates).hasMessageContainingAll("401 Unauthorized", "no restart is needed");
+        Files.writeString(config, Files.readString(config).replace("expired-token", TestCluster.token()));
+        assertThat(session.candidates()).isEmpty();
+    }
+
+    @Test
+    void renewedCertificateInAKubeconfigIsRead() throws Exception {
+        KubeApiServer server = server();
+        server.runOpenssl("req -new -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256"
+                + " -subj /CN=system:serviceaccount:default:orders -keyout inline.key -out inline.csr");
+        String sign = "x509 -req -in inline.csr -CA ca.crt -CAkey ca.key";
+        server.runOpenssl(sign + " -set_serial 4 -days 0 -out expired.crt");
+        server.runOpenssl(sign + " -set_serial 5 -days 1 -out renewed.crt");
+        String expired = encode("expired.crt");
+        Path config = server.writeKubeconfig(
+                cluster, server.port(), "default", "client-key: inline.key, client-certificate-data: " + expired);
+        Session session = KubernetesLeases.fromKubeconfig(config).open(cluster);
+        await(() -> catchThrowable(session::candidates) != null);
+
+        Files.writeString(config, Files.readString(config).replace(expired, encode("renewed.crt")));
+        assertThatThrownBy(session::candidates).hasMessageContaining("401 Unauthorized");
+        assertThat(session.candidates()).isEmpty();
+    }
+
+    private static String encode(String file) throws Exception {
+        return Base64.getEncoder()
+                .encodeToString(Files.readAllBytes(server().directory().resolve(file)));
     }
 
     @Test

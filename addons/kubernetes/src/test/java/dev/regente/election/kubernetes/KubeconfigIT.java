@@ -58,6 +58,34 @@ class KubeconfigIT {
                 .hasMessageNotContaining("s3cret");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            current-context: x | current-context: y |
+            127.0.0.1:1 | 127.0.0.1:1/ |
+            127.0.0.1:1 | 127.0.0.1:2 | now has another server, user or kind of credentials
+            ' u,' | ' v,' | now has another server, user or kind of credentials
+            token: | tokenFile: | now has another server, user or kind of credentials
+            name: x | name: y | has no context 'x'
+            n3w } | n3w ] | is not YAML in line 2
+            """)
+    void refusedTokenIsReadAgainOnlyForTheSameServerAndUser(String before, String after, String problem)
+            throws IOException {
+        ApiServerAccess.Tokens tokens =
+                Kubeconfig.read(List.of(write("config", CONFIG)), Map.of()).tokens();
+        String renewed = CONFIG.replace("s3cret", "n3w");
+        write("config", renewed.replace(before, after));
+        assertThat(tokens.get(false)).isEqualTo("s3cret");
+        if (problem != null) {
+            assertThatThrownBy(() -> tokens.get(true))
+                    .hasMessageContainingAll("401 Unauthorized", problem)
+                    .hasMessageNotContainingAny("s3cret", "n3w");
+            assertThat(tokens.get(false)).isEqualTo("s3cret");
+            write("config", renewed);
+        }
+        assertThat(tokens.get(true)).isEqualTo("n3w");
+        assertThat(tokens.get(false)).isEqualTo("n3w");
+    }
+
     @Test
     void wrongAddressIsRefusedAtOnce() throws IOException {
         KubernetesLeases store = KubernetesLeases.fromKubeconfig(write("config", CONFIG));
