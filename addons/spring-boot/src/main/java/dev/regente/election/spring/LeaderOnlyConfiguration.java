@@ -82,7 +82,11 @@ public class LeaderOnlyConfiguration {
         DataSource only = database.findDataSource(
                 "recording the runs of scheduled @LeaderOnly methods needs",
                 "mark one as @Primary, set regente.slots, or give a SlotStore bean");
-        return only == null ? null : new DatabaseStoreFactory(environment, database).createSlotStore();
+        if (only == null) {
+            return null;
+        }
+        DatabaseStoreFactory.refuseUnsafeEmbeddedDatabase(only);
+        return new DatabaseStoreFactory(environment, database).createSlotStore();
     }
 
     @Bean

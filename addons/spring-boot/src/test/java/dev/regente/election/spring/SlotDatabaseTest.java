@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.regente.election.spring.internal.config.SettingException;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.testing.FakeElection;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -73,6 +76,38 @@ class SlotDatabaseTest {
                             .details()
                             .toString())
                     .contains("Job.run", "for the test");
+        }
+    }
+
+    static class InFile {
+        static String url;
+
+        @Bean
+        HikariDataSource orders() {
+            HikariDataSource pool = new HikariDataSource();
+            pool.setJdbcUrl(url);
+            return pool;
+        }
+
+        @Bean
+        Job job() {
+            return new Job();
+        }
+    }
+
+    @Test
+    void startIsRefusedUntilAFileOfH2WritesEachCommit(@TempDir Path directory) {
+        FakeElection election = FakeElection.leading();
+        InFile.url = "jdbc:h2:" + directory.resolve("orders");
+        assertThatThrownBy(() -> TestContext.start(election, InFile.class))
+                .isInstanceOf(SettingException.class)
+                .hasMessageContaining("Add ;WRITE_DELAY=0");
+
+        InFile.url += ";WRITE_DELAY=0";
+        try (var context = TestContext.start(election, InFile.class)) {
+            LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
+            jobs.jobs().get(0).job().runDue(election);
+            assertThat(ElectionHealth.checkJobs(jobs).details().toString()).doesNotContain("WRITE_DELAY");
         }
     }
 

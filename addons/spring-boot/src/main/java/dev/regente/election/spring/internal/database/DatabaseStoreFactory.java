@@ -10,8 +10,10 @@ import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
 import dev.regente.election.spring.ElectionProperties;
 import dev.regente.election.spring.internal.config.NodeSettings;
+import dev.regente.election.spring.internal.config.SettingException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -71,6 +73,24 @@ public record DatabaseStoreFactory(NodeSettings settings, ApplicationDatabase da
         leaseStore = properties.openPort() ? leaseStore : leaseStore.withoutPort();
         String address = properties.reachableAt();
         return address == null || address.isBlank() ? leaseStore : leaseStore.reachableAt(address);
+    }
+
+    /**
+     * Fails startup if the library refuses the pool's H2 or HSQLDB, on which no job could ever run. Other databases are
+     * not asked, because an application with peers may start while its database is down.
+     */
+    public static void refuseUnsafeEmbeddedDatabase(DataSource application) {
+        if (DedicatedConnections.HAS_HIKARI
+                && HikariPoolCopy.readUrl(application).matches("jdbc:(hsqldb:|h2:(?!mem:)).*")) {
+            try {
+                SlotStore.inDatabase(application).neverCreateTables().read(CHECK_KEY);
+            } catch (SQLFeatureNotSupportedException e) {
+                throw new SettingException(
+                        "the database cannot record the runs of jobs", String.valueOf(e.getMessage()));
+            } catch (SQLException e) {
+                // The table may not exist yet. The jobs report any other failure.
+            }
+        }
     }
 
     /** Creates the store for slots. Its statements run outside the application's transactions. */

@@ -54,6 +54,11 @@ public sealed class HikariPoolCopy extends HikariDataSource {
         return application instanceof HikariDataSource;
     }
 
+    /** Returns the JDBC URL of a HikariCP pool, or else an empty string. It may contain a password. */
+    static String readUrl(DataSource application) {
+        return application instanceof HikariDataSource pool ? Objects.toString(pool.getJdbcUrl(), "") : "";
+    }
+
     /** Returns a copy of the HikariCP pool that the {@code DataSource} is or wraps, or null if there is none. */
     public static @Nullable HikariPoolCopy of(DataSource application, String purpose, int maxSize) throws SQLException {
         if (!application.isWrapperFor(HikariDataSource.class)) {
