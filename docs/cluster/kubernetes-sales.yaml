@@ -100,6 +100,8 @@ items:
                 - --founds-only-with-all
                 - --bind=0.0.0.0:7101
                 - --data=/var/lib/regente/data
+                # a node without data starts only with your shop's time zone
+                # - --zone=Europe/Lisbon
                 - --http=0.0.0.0:8101
                 - --advertise=https://sales-$(ID).$(DOMAIN):8101
                 - --https-cert=/etc/regente/http.crt

@@ -126,6 +126,7 @@ class StartFailuresIT {
                 options.put("--port", Integer.toString(port));
             } else {
                 options.put("--http", host + ":" + port);
+                options.put("--zone", "UTC");
             }
         }
 

@@ -26,9 +26,6 @@ public final class MailServerCommand extends ServerCommand {
             description = "The size limit of each mailbox, in megabytes (default: ${DEFAULT-VALUE}).")
     private int quotaMegabytes;
 
-    @Option(names = "--hide-reason", description = "Do not reveal in a failed login whether the account exists.")
-    private boolean hideReason;
-
     /** Creates the command. */
     public MailServerCommand() {
         super("mail", PORT);
@@ -47,7 +44,7 @@ public final class MailServerCommand extends ServerCommand {
         if (quotaMegabytes < 1) {
             throw new IllegalArgumentException("--quota must be at least 1, not " + quotaMegabytes);
         }
-        return new MailService(node, clock(), quotaMegabytes * MEGABYTE, createPasswordChecker(), !hideReason);
+        return new MailService(node, clock(), quotaMegabytes * MEGABYTE, createPasswordChecker());
     }
 
     @Override

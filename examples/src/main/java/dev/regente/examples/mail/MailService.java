@@ -27,12 +27,8 @@ import java.util.function.Function;
  *
  * @param clock the clock for the dates of mails
  * @param quotaBytes the maximum size of one mailbox
- * @param explainsFailedLogin whether the reply to a failed login says which of the user name and the password was
- *     wrong. This reveals which accounts exist, but an attempt to register a name that is taken reveals that too
  */
-record MailService(
-        ClusterNode cluster, Clock clock, long quotaBytes, PasswordChecker passwords, boolean explainsFailedLogin)
-        implements Service {
+record MailService(ClusterNode cluster, Clock clock, long quotaBytes, PasswordChecker passwords) implements Service {
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
     /**
      * The size limit of a request. It allows twice the maximum body size, because JSON escapes each line break as two
@@ -145,7 +141,6 @@ record MailService(
                 user = known.orElseThrow();
                 return Line.ok("Seja Bem Vindo", user.name());
             }
-            Refusal.unless(explainsFailedLogin, "401", "login.wrong");
             throw new Refusal("401", known.isPresent() ? "password.wrong" : "user.missing");
         }
 

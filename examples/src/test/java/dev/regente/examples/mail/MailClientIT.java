@@ -27,8 +27,7 @@ class MailClientIT {
                 "mail",
                 dir,
                 1,
-                node -> new MailService(
-                        node, Clock.systemUTC(), 1_000_000, new PasswordChecker(4, System::nanoTime), true));
+                node -> new MailService(node, Clock.systemUTC(), 1_000_000, new PasswordChecker(4, System::nanoTime)));
     }
 
     private static String runClient(TestCluster cluster, String... lines) throws IOException {

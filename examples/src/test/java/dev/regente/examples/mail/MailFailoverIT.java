@@ -41,7 +41,7 @@ class MailFailoverIT {
                 dir,
                 3,
                 node -> new MailService(
-                        node, Clock.systemUTC(), 1_000_000, new PasswordChecker(4, System::nanoTime), true))) {
+                        node, Clock.systemUTC(), 1_000_000, new PasswordChecker(4, System::nanoTime)))) {
             try (ClusterClient client = cluster.createClient()) {
                 for (String name : List.of("box", "user0", "user1", "user2")) {
                     assertThat(client.call("CADASTRO", "Ana de Teste", name, PASSWORD))

@@ -48,7 +48,7 @@ class MailServerIT {
                 "mail",
                 dir,
                 3,
-                node -> new MailService(node, CLOCK, QUOTA_BYTES, new PasswordChecker(4, System::nanoTime), true));
+                node -> new MailService(node, CLOCK, QUOTA_BYTES, new PasswordChecker(4, System::nanoTime)));
     }
 
     @AfterAll
@@ -362,23 +362,6 @@ class MailServerIT {
                 assertThat(reply.getText(2)).startsWith("Falha no envio do e-mail: ");
             }
             assertThat(mail.call("RECEBER")).isEqualTo(Line.ok("0"));
-        }
-    }
-
-    @Test
-    void loginErrorCanHideWhetherAccountExists() throws IOException {
-        Path other = Files.createDirectories(dir.resolve("hidden"));
-        try (TestCluster hidden = new TestCluster(
-                        "mail",
-                        other,
-                        1,
-                        node -> new MailService(
-                                node, CLOCK, QUOTA_BYTES, new PasswordChecker(4, System::nanoTime), false));
-                ClusterClient mail = hidden.createClient()) {
-            assertThat(mail.call("CADASTRO", "Ana de Teste", "ana", PASSWORD)).is(OK);
-            assertThat(mail.call("LOGIN", "ana", "wrong!"))
-                    .isEqualTo(mail.call("LOGIN", "nobody", "wrong!"))
-                    .isEqualTo(Line.of("ERRO", "401", "Username ou senha incorretos!"));
         }
     }
 

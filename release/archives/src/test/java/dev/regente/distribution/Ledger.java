@@ -46,7 +46,10 @@ final class Ledger {
                 .toList();
     }
 
+    /** Lets the first manager open the seller's account. */
     void register(int node) throws InterruptedException {
+        post(node, "/api/session", "\"cpf\":\"11122233344\",\"password\":\"a manager password\"");
+        token = answered("token").get(0);
         post(node, "/api/users", SELLER + ",\"name\":\"Ana\",\"birthYear\":1990,\"role\":\"seller\"");
         logIn(node);
     }

@@ -227,6 +227,13 @@ public final class SalesDatabase implements SalesDataReader {
         return committed.index();
     }
 
+    /** Stores the id of the shop's time zone durably. Call it before the first entry is applied by this object. */
+    public void storeZone(String zone) {
+        statements.writeMeta("zone", zone);
+        commit();
+        makeDurable();
+    }
+
     @Override
     public Optional<Login> findLogin(Value.Bytes tokenHash) {
         // Read the reference to the cache before querying. If an account changes in between, the outdated login then
@@ -311,6 +318,8 @@ public final class SalesDatabase implements SalesDataReader {
         if (DatabaseCopier.readPosition(copy).index() <= appliedIndex()) {
             return false;
         }
+        // The sender may be of a release that stores no zone, and this node goes on dating sales in its own.
+        read(SalesView::findZone).ifPresent(zone -> DatabaseCopier.writeZone(copy, zone));
         try {
             if (!readers.closeWhenIdle()) {
                 return false;

@@ -287,6 +287,23 @@ public final class SharedDatabase implements SalesDataReader {
         }
     }
 
+    /** Stores the id of the shop's time zone. It is a setting of the nodes, so it needs no fencing token. */
+    public void storeZone(String zone) {
+        try (Connection connection = readPool.getConnection()) {
+            // The StatementRunner is not closed, because closing it would close the connection.
+            StatementRunner statements = new StatementRunner(connection);
+            if (statements.hasRows("SELECT 1 WHERE current_setting('transaction_read_only') = 'on'")) {
+                LOG.warn("The database of --store is read-only, so the time zone {} is stored at a later start", zone);
+            } else {
+                statements.writeMeta("zone", zone);
+            }
+        } catch (SQLException e) {
+            throw createFailure("store the time zone in", e);
+        } catch (DatabaseException e) {
+            throw e.getCause() instanceof SQLException cause ? createFailure("store the time zone in", cause) : e;
+        }
+    }
+
     @Override
     public long appliedIndex() {
         return applied;

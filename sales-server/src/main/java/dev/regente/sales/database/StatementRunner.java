@@ -121,6 +121,14 @@ final class StatementRunner implements AutoCloseable {
         return queryFirst("SELECT value FROM meta WHERE name = ?", row -> row.getString(1), name);
     }
 
+    /** Sets a value in the table {@code meta}. */
+    int writeMeta(String name, String value) {
+        return executeUpdate(
+                "INSERT INTO meta (name, value) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+                name,
+                value);
+    }
+
     private PreparedStatement prepareAndBind(String sql, Object... values) throws SQLException {
         PreparedStatement statement = prepared.get(sql);
         if (statement == null) {

@@ -240,7 +240,10 @@ public final class SalesHttp implements AutoCloseable {
                 .addPost(
                         "/api/session/password",
                         limits.limitPasswordChecks(routing.routeToCoordinator(accounts::changePassword)))
-                .addPost("/api/users", limits.limitNewAccounts(routing.routeToCoordinator(accounts::createAccount)))
+                .addPost(
+                        "/api/users",
+                        limits.limitNewAccounts(
+                                accounts.requireApproval(routing.routeToCoordinator(accounts::createAccount))))
                 .addGet("/api/users", routing.routeRead(accounts::listAccounts))
                 .addPost("/api/users/{cpf}/password", routing.routeToCoordinator(accounts::resetPassword))
                 .addPost("/api/users/{cpf}/close", routing.routeToCoordinator(accounts::closeAccount));

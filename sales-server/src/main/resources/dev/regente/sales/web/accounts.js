@@ -1,10 +1,11 @@
 // The accounts and stores on the manager's page: new ones are added there, and accounts are closed.
 
-import { needs, openDialog } from './dialog.js';
+import { needs, needsAll, openDialog } from './dialog.js';
 import { byId, make, show } from './dom.js';
 import { failed, session } from './login.js';
 import { areNamesLoaded, chains, sellers, stores } from './names.js';
 import { ask } from './nodes.js';
+import { accountFields, accountOf, checkAccount } from './register.js';
 import { say } from './words.js';
 
 let users = [];
@@ -41,30 +42,30 @@ function openButton(user) {
   return make('button', { type: 'button', class: 'quiet small', 'aria-label': `${label}: ${user.name}`, onclick: open }, label);
 }
 
-/** Returns a check that all these fields are filled in. */
-const needsAll = (...ids) => (values) => ids.map((id) => needs(id, 'add.empty')(values)).find(Boolean) ?? null;
+const listUsers = async (role) => (await ask('/api/users?role=' + role, { token: session()?.token })).users;
 
 function addAccount() {
+  // for each account that was sent: whether there was such an account before its first attempt
+  const existed = new Map();
+  async function send(values) {
+    const account = accountOf(values);
+    const exists = async () => (await listUsers(account.role)).some((user) => ['cpf', 'name', 'birthYear'].every((field) => user[field] === account[field]));
+    const key = JSON.stringify(account);
+    if (!existed.has(key)) existed.set(key, await exists());
+    try {
+      await post('/api/users', account);
+    } catch (refusal) {
+      // an attempt whose answer was lost may have created it
+      if (refusal.reason !== 'cpf-taken' || existed.get(key) || !await exists()) throw refusal;
+    }
+  }
   openDialog({
     title: say('add.account.title'),
-    fields: [
-      { id: 'new-name', name: 'name', label: say('accounts.name'), maxlength: 100, autocomplete: 'off' },
-      { id: 'new-cpf', name: 'cpf', label: say('login.cpf'), inputmode: 'numeric', maxlength: 14, autocomplete: 'off' },
-      { id: 'new-year', name: 'birthYear', label: say('add.year'), inputmode: 'numeric', maxlength: 4, autocomplete: 'off' },
-      { id: 'new-role', label: say('accounts.role'), options: [['seller', say('role.seller')], ['manager', say('role.manager')]] },
-      { id: 'new-password', name: 'password', label: say('add.password'), type: 'password', maxlength: 72, autocomplete: 'new-password' },
-    ],
+    fields: accountFields(say('add.password')),
     confirm: say('add.confirm'),
     keep: say('add.keep'),
-    check: (values) => needsAll('new-name', 'new-cpf', 'new-year', 'new-password')(values)
-      ?? (/^\d{4}$/.test(values['new-year']) ? null : ['new-year', say('problem.bad-birthYear')]),
-    send: (values) => post('/api/users', {
-      name: values['new-name'],
-      cpf: values['new-cpf'],
-      birthYear: Number(values['new-year']),
-      role: values['new-role'],
-      password: values['new-password'],
-    }),
+    check: checkAccount,
+    send,
     done() {
       loadAccounts();
       changed();
@@ -133,8 +134,7 @@ export function paintStores() {
 
 async function loadAccounts() {
   try {
-    const lists = await Promise.all(['manager', 'seller'].map((role) => ask('/api/users?role=' + role, { token: session()?.token })));
-    users = lists.flatMap((list) => list.users);
+    users = (await Promise.all(['manager', 'seller'].map(listUsers))).flat();
     paintAccounts();
   } catch (error) {
     failed(error, (text) => {

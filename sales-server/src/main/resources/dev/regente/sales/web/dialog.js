@@ -17,7 +17,7 @@ function input({ label, options, value, ...attributes }) {
  * Opens a dialog.
  *
  * title, about, confirm, keep: its texts. fields: see `input`. check: gets the values by id, and returns [id, error] or null.
- * send: gets the values and makes the change. done: called after that.
+ * send: gets the values and makes the change. done: gets the result of that.
  */
 export function openDialog({ title, about = '', fields = [], confirm, keep, check = () => null, send, done }) {
   const inputs = fields.map(input);
@@ -30,7 +30,7 @@ export function openDialog({ title, about = '', fields = [], confirm, keep, chec
   form.addEventListener('submit', async (event) => {
     event.preventDefault();
     if (submit.disabled) return;
-    const values = Object.fromEntries(inputs.map((one) => [one.id, one.value.trim()]));
+    const values = Object.fromEntries(inputs.map((one) => [one.id, one.type === 'password' ? one.value : one.value.trim()]));
     const [wrong, why] = check(values) ?? [];
     error.textContent = why ?? '';
     if (wrong) {
@@ -39,9 +39,9 @@ export function openDialog({ title, about = '', fields = [], confirm, keep, chec
     }
     submit.disabled = true;
     try {
-      await send(values);
+      const result = await send(values);
       dialog.close();
-      done();
+      done(result);
     } catch (refusal) {
       submit.disabled = false;
       failed(refusal, (text) => {
@@ -59,3 +59,6 @@ export function openDialog({ title, about = '', fields = [], confirm, keep, chec
 
 /** Returns a check that this field is filled in. */
 export const needs = (id, error) => (values) => (values[id] === '' ? [id, say(error)] : null);
+
+/** Returns a check that all these fields are filled in. */
+export const needsAll = (...ids) => (values) => ids.map((id) => needs(id, 'add.empty')(values)).find(Boolean) ?? null;

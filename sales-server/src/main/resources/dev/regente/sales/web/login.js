@@ -2,6 +2,7 @@
 
 import { byId, make, retype } from './dom.js';
 import { ask, listen, poll, Refusal, onCurrency } from './nodes.js';
+import { plainCpf, register } from './register.js';
 import { tab } from './storage.js';
 import { applyWords, problem, say, learnCurrency } from './words.js';
 
@@ -21,7 +22,7 @@ export const get = (path, signal = null) => ask(path, { token: present?.token, s
 /** Shows the login if the session has ended; gives the text of any other refusal to `show`. */
 export function failed(error, show) {
   if (!(error instanceof Refusal)) throw error;
-  if (error.status === 401) {
+  if (error.status === 401 && error.reason !== 'wrong-login') {
     // an answer to a request from before the logout is of no interest
     if (present) endSession(problem(error));
   } else {
@@ -53,6 +54,7 @@ function endSession(why) {
   tab.remove(KEY);
   byId('work').hidden = true;
   byId('login').hidden = false;
+  byId('register').hidden = true;
   byId('login-error').textContent = why;
   byId(byId('cpf').value ? 'password' : 'cpf').focus();
   page.leave();
@@ -77,9 +79,20 @@ function enter() {
   page.enter();
 }
 
+/** Opens a session, and returns a function that enters the page with it. */
+async function openSession(cpf, password) {
+  const { token, name, role } = await ask('/api/session', { method: 'POST', body: { cpf, password } });
+  return () => {
+    byId('password').value = '';
+    present = { token, name, role, cpf };
+    tab.set(KEY, present);
+    enter();
+  };
+}
+
 async function logIn(event) {
   event.preventDefault();
-  const cpf = byId('cpf').value.replace(/[\s.-]/g, '');
+  const cpf = plainCpf(byId('cpf').value);
   const password = byId('password').value;
   const error = byId('login-error');
   error.textContent = '';
@@ -91,14 +104,13 @@ async function logIn(event) {
   const button = byId('login-form').querySelector('button');
   button.disabled = true;
   try {
-    const { token, name, role } = await ask('/api/session', { method: 'POST', body: { cpf, password } });
-    byId('password').value = '';
-    present = { token, name, role, cpf };
-    tab.set(KEY, present);
-    enter();
+    const enterPage = await openSession(cpf, password);
+    enterPage();
   } catch (refusal) {
     if (!(refusal instanceof Refusal)) throw refusal;
     error.textContent = problem(refusal);
+    // the server does not reveal whether the CPF has an account
+    byId('register').hidden = refusal.reason !== 'wrong-login';
     retype(byId('password'));
   } finally {
     button.disabled = false;
@@ -112,7 +124,8 @@ function form() {
       ...field('cpf', { inputmode: 'numeric', autocomplete: 'username', maxlength: 14 }),
       ...field('password', { type: 'password', autocomplete: 'current-password', maxlength: 72 }),
       make('p', { id: 'login-error', class: 'error', role: 'alert' }),
-      make('button', { class: 'primary', type: 'submit', 'data-say': 'login.enter' })));
+      make('button', { class: 'primary', type: 'submit', 'data-say': 'login.enter' })),
+    make('button', { id: 'register', type: 'button', hidden: true, 'data-say': 'register.offer', onclick: () => register(byId('cpf').value, openSession) }));
 }
 
 /**

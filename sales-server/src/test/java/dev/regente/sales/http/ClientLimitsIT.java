@@ -180,6 +180,27 @@ class ClientLimitsIT {
         }
     }
 
+    @Test
+    void followerRefusesAccountsThatItsCoordinatorWouldOpen() {
+        try (HttpFixture server =
+                        new HttpFixture(dir, new AccountRules(false, false, true), behindProxy(Optional.empty()));
+                HttpFixture open = server(other)) {
+            String seller = server.logIn(ANA);
+            String manager = server.logIn(LUCAS);
+            server.log.follow(open.uri("/"));
+            String path = "/api/users?forward=true";
+            String account = account(1, "seller");
+
+            assertThat(server.post(path, null, account).reason()).isEqualTo("registration-closed");
+            assertThat(server.post(path, seller, account).reason()).isEqualTo("not-a-manager");
+            assertThat(server.post(path, open.logIn(ANA), account).reason())
+                    .as("a seller's session that has not been replicated yet")
+                    .isEqualTo("session-unknown");
+            assertThat(server.post("/api/users", manager, account).status()).isEqualTo(307);
+            assertThat(open.post("/api/users", null, account).status()).isEqualTo(201);
+        }
+    }
+
     /** A database with sample data may later be served to other machines. */
     @Test
     void publishedPasswordIsRefusedWhereOthersReachTheServer() {

@@ -35,10 +35,17 @@ class NodeSettingsTest {
         for (String reachable : new String[] {
             "--insecure --http 0.0.0.0:8101 --advertise http://127.0.0.1:8101",
             "--advertise https://sales.example.org",
+            "--proxies 127.0.0.1",
             "--insecure --advertise http://10.0.0.1:8101"
         }) {
             String options = (reachable.contains("--http ") ? LOCAL.replaceAll("--http .*", "") : LOCAL) + reachable;
             assertThat(settings(options).createAccountRules().sampleLogins()).isFalse();
+            assertThat(settings(options).createAccountRules().openRegistration())
+                    .isFalse();
+            assertThat(settings(options + " --registration OPEN")
+                            .createAccountRules()
+                            .openRegistration())
+                    .isTrue();
             assertThatThrownBy(() -> settings(options + " " + option))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageStartingWith(option + " ")

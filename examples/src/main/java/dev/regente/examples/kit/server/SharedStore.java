@@ -83,7 +83,8 @@ public final class SharedStore implements AutoCloseable {
                 }
             }
         };
-        source.setUrl("jdbc:sqlite:" + file);
+        // In a plain path, the driver takes '?' for the start of parameters.
+        source.setUrl("jdbc:sqlite:" + file.toFile().toURI());
         return source;
     }
 

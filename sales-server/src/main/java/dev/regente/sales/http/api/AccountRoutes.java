@@ -1,6 +1,7 @@
 package dev.regente.sales.http.api;
 
 import dev.regente.election.kernel.Value;
+import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Decision;
@@ -239,6 +240,32 @@ public final class AccountRoutes {
 
     // ---- accounts
 
+    /**
+     * Wraps the route that creates accounts so that, unless registration is open on this node, only a manager's request
+     * passes. The check runs on every node that the request passes through, because registration may be open on the
+     * coordinator.
+     */
+    public RouteTable.Route requireApproval(RouteTable.Route route) {
+        if (services.accounts().openRegistration()) {
+            return route;
+        }
+        return exchange -> {
+            if (exchange.header("Authorization") == null) {
+                throw Problem.of(
+                        403, "registration-closed", "only managers may create accounts on this server; ask a manager");
+            }
+            Value.Bytes session = exchange.requireSessionTokenHash();
+            Optional<SalesDataReader.Login> login = services.database().findLogin(session);
+            if (login.isPresent()) {
+                api.validateSession(session, login).requireManager("create accounts on this server");
+            } else if (!services.log().isServing()) {
+                throw Problem.retryLater(
+                        503, "session-unknown", 1, "this node does not know the session; try again, or log in again");
+            }
+            return route.answer(exchange);
+        };
+    }
+
     /** {@code POST /api/users {cpf, name, birthYear, password, role}}: creates an account. */
     public CompletionStage<Reply> createAccount(ClientExchange exchange) {
         JsonBody body = JsonBody.of(exchange, "cpf", "name", "birthYear", "password", "role");
@@ -268,11 +295,7 @@ public final class AccountRoutes {
      */
     private CompletionStage<Optional<Cpf>> authenticateCreator(ClientExchange exchange, Role role) {
         boolean open = services.accounts().openRegistration();
-        if (role == Role.SELLER && exchange.header("Authorization") == null) {
-            if (!open) {
-                throw Problem.of(
-                        403, "registration-closed", "only managers may create accounts on this server; ask a manager");
-            }
+        if (open && role == Role.SELLER && exchange.header("Authorization") == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return (role == Role.MANAGER || !open
