@@ -135,11 +135,12 @@ final class DemoServer implements AutoCloseable {
      * list of its messages.
      */
     private void sendElection(HttpExchange exchange, String query, boolean asPage) throws IOException {
-        if (!query.matches("token=[0-9]{1,18}")) {
+        // The page itself reads the language from its address.
+        if (!query.matches("token=[0-9]{1,18}(&lang=(en|pt))?")) {
             sendText(exchange, 400, "expected the token of an election, as in token=7");
             return;
         }
-        long token = Long.parseLong(query.substring("token=".length()));
+        long token = Long.parseLong(query.replaceAll("[^0-9]", ""));
         try {
             Optional<String> page = asPage ? replay.renderPage(token) : Optional.empty();
             if (page.isPresent()) {

@@ -87,6 +87,7 @@ class DemoServerIT {
         "POST, kill?node=9, '', 400",
         "GET, election?token=x, '', 400",
         "GET, election?token=7, '', 404",
+        "GET, election?token=7&lang=pt, '', 404",
         "GET, messages?token=7, '', 200"
     })
     void otherOriginsAndInvalidRequestsAreRejected(String method, String path, String origin, int status)

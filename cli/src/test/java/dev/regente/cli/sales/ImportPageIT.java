@@ -55,6 +55,7 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#total", "1.700,00");
         browser.awaitText("#import tbody", "caixa.csv", "30,00");
         browser.click("#import tbody button");
+        browser.await("!!document.querySelector('dialog[open]')");
         browser.replaceFieldText("#import-reason", "arquivo errado");
         browser.click("dialog .primary");
         browser.awaitText("#import tbody", "Recuperar");
@@ -83,6 +84,7 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#import-status", "Vendas registradas: 1");
         browser.awaitText("#import tbody", "first.csv");
         press("#import tbody button");
+        browser.await("!!document.querySelector('dialog[open]')");
         browser.replaceFieldText("#import-reason", "teste");
         browser.click("dialog .primary");
         browser.await("!document.querySelector('dialog')"); // the total may still be that from before the import
@@ -173,6 +175,7 @@ class ImportPageIT extends PagesFixture {
         // The preview has a table too.
         browser.awaitText("#import tbody:has(button)", "7.csv");
         press("#import tbody button");
+        browser.await("!!document.querySelector('dialog[open]')");
         browser.replaceFieldText("#import-reason", "teste");
         browser.click("dialog .primary");
         browser.awaitText("#total", "1.670,00");
@@ -223,6 +226,7 @@ class ImportPageIT extends PagesFixture {
             String latest = (String) browser.executeScript(
                     "return document.querySelector('#import tr:not(.voided) td + td').textContent");
             press("#import tr:not(.voided) button");
+            browser.await("!!document.querySelector('dialog[open]')");
             browser.replaceFieldText("#import-reason", "teste");
             browser.await(
                     "(({ top, bottom }) => Math.abs(top + bottom - innerHeight) < 2)(document.querySelector('dialog').getBoundingClientRect())");

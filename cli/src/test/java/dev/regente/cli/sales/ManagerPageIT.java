@@ -158,6 +158,8 @@ class ManagerPageIT extends PagesFixture {
         a hand-off      | 2 1 0 elected 2 2; 3 1 5 leader 2 2; 2 2 50 revoked 2 2 handed-off; 3 2 52 suspect 2 0 handed-off; 3 3 60 elected 3 3 | 2>3 planned 8 handed-off
         no longer there | 1 1 0 leader 3 1; 1 2 40 leader 0 0 silent; 1 3 70 leader 2 2 | 3>2 lost 30 silent
         then restarted  | 2 1 0 leader 3 1; 2 2 90 suspect 3 0 silent; 2 3 99 elected 2 2; 2 1 500 started 2 0; 2 2 510 suspect 1 0 silent; 2 3 520 leader 1 3 | 2>1 lost 10 silent, 3>2 lost 9 silent
+        one is unknown  | 1 1 0 leader 2 1; 3 1 50 started 3 0; 3 2 60 suspect 1 0 silent; 3 3 70 elected 3 4 |
+        a term skipped  | 1 1 0 leader 3 1; 1 2 40 leader 0 0 silent; 1 3 70 leader 2 4 | 3>2 lost 30 silent
         a new token     | 3 1 0 elected 3 1; 3 2 40 revoked 3 1 renewed; 3 3 41 elected 3 2 | 3>3 planned null renewed
         the first one   | 3 1 0 started 3 0; 3 2 40 elected 3 1 |
         """)

@@ -83,6 +83,19 @@ class PagesFailoverIT extends PagesFixture {
     }
 
     @Test
+    void figuresAreNotCalledLiveWithoutCoordinator() throws Exception {
+        page.logIn(cluster.address(1));
+        browser.awaitText("#sellers", "Ana");
+
+        cluster.processes().kill(2);
+        cluster.processes().kill(3);
+        browser.awaitText("#link", "Valores desatualizados: sem coordenador");
+
+        cluster.restartAll();
+        browser.awaitText("#link", "Ao vivo de ");
+    }
+
+    @Test
     void pageContinuesWithOtherNodeAfterCoordinatorIsKilled() throws Exception {
         page.logIn(cluster.address(3));
         page.awaitSampleTotals();
@@ -139,6 +152,9 @@ class PagesFailoverIT extends PagesFixture {
                 .isZero();
         browser.awaitText("#changes", "Nó 3 perdido → nó 2 eleito");
         browser.awaitText("#events", "Este nó foi eleito");
+        assertThat(browser.executeScript("return document.querySelector('#latest').textContent")
+                        .toString())
+                .doesNotContain("Suspeita-se que o nó 2");
         takePictures("cluster-desktop");
         browser.click("#details");
         browser.awaitText("#events", "é o titular e voltou: pede a liderança");

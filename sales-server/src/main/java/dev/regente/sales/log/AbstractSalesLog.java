@@ -297,6 +297,7 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
                 member.id(),
                 address,
                 member.role().name().toLowerCase(Locale.ROOT),
+                member.priority(),
                 lastIndex(member.id()),
                 Optional.ofNullable(http.get(member.id())));
     }

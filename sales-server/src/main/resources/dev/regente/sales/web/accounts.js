@@ -6,7 +6,7 @@ import { failed, session } from './login.js';
 import { areNamesLoaded, chains, sellers, stores } from './names.js';
 import { ask } from './nodes.js';
 import { accountFields, accountOf, checkAccount } from './register.js';
-import { say } from './words.js';
+import { isSameName, problem, say, tell } from './words.js';
 
 let users = [];
 let changed = () => {};
@@ -87,6 +87,10 @@ function addStore() {
   const ids = new Map();
   const idFor = (name) => ids.get(name) ?? ids.set(name, storeId(name)).get(name);
   const hasChains = chains.length > 0;
+  function refuseTwin(name, cnpj) {
+    const twin = stores.find((store) => isSameName(store.name, name) && store.cnpj === cnpj.replace(/[\s./-]/g, '').toUpperCase() && store.id !== ids.get(name));
+    return twin ? ['new-store', say('add.store.exists', twin.name, twin.id)] : null;
+  }
   async function addChain(name) {
     await post('/api/chains', { id: idFor(name), name });
     return idFor(name);
@@ -102,7 +106,7 @@ function addStore() {
     ],
     confirm: say('add.confirm'),
     keep: say('add.keep'),
-    check: needsAll('new-store', 'new-cnpj'),
+    check: (values) => needsAll('new-store', 'new-cnpj')(values) ?? refuseTwin(values['new-store'], values['new-cnpj']),
     async send(values) {
       const name = values['new-store'];
       const chain = hasChains ? values['new-chain'] : await addChain(values['new-chain'] || name);
@@ -137,9 +141,7 @@ async function loadAccounts() {
     users = (await Promise.all(['manager', 'seller'].map(listUsers))).flat();
     paintAccounts();
   } catch (error) {
-    failed(error, (text) => {
-      byId('work-error').textContent = text;
-    });
+    failed(error, () => tell(byId('work-error'), () => problem(error)));
   }
 }
 

@@ -7,24 +7,29 @@ import { awaitFigures } from './frame.js';
 import { failed, get, session } from './login.js';
 import { paymentLines } from './payments.js';
 import { paintBest } from './reports.js';
-import { say } from './words.js';
+import { problem, say } from './words.js';
 
 /** Returns a report that is loaded with one request at a time. ids: the elements that `paintReport` fills. */
 function breakdown(name, ids, paintReport) {
   // The query of the filters on the page, and its report if that has arrived.
   let wanted = null;
   let report = null;
+  let refusal = null;
   let isLoading = false;
   let isOutdated = false;
   let request = null;
 
   const showText = (text, kind) => ids.forEach((id) => show(byId(id), make('small', { class: kind }, text)));
-  const paint = () => (report ? paintReport(report) : showText(say('busy'), null));
+  function paint() {
+    if (refusal) showText(problem(refusal), 'error');
+    else if (report) paintReport(report);
+    else showText(say('busy'), null);
+  }
 
   async function load(filters, onError) {
     if (wanted !== query(filters)) {
       wanted = query(filters);
-      report = null;
+      report = refusal = null;
       // nobody waits for the report of the previous filters any more
       request?.abort();
       paint();
@@ -40,12 +45,16 @@ function breakdown(name, ids, paintReport) {
         const loaded = await awaitFigures(name, get('/api/reports/' + name + asked, request.signal));
         if (asked === wanted) {
           report = loaded;
+          refusal = null;
           paint();
         }
       } catch (error) {
         if (request.signal.aborted) continue;
-        failed(error, (text) => {
-          if (asked === wanted) showText(text, 'error');
+        failed(error, () => {
+          if (asked === wanted) {
+            refusal = error;
+            paint();
+          }
           onError(error);
         });
       }

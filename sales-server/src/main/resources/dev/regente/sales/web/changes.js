@@ -5,7 +5,7 @@ const ELECTED = 'elected';
 const SETTLE_MILLIS = 600;
 const MAX_STEPS = 14;
 /** Reasons for a planned end of a lead. */
-const PLANNED = new Set(['handed-off', 'stepped-down', 'closed', 'released', 'renewed']);
+export const PLANNED = new Set(['handed-off', 'stepped-down', 'closed', 'released', 'renewed']);
 /** Explanations that describe the course of an election; the others only help to find faults. */
 const RELEVANT = new Set([
   'promise-counted', 'asks-for-the-lead', 'cannot-stand', 'campaign-failed', 'refused-vote', 'waits-for-barrier',
@@ -34,16 +34,29 @@ function findLoss(events, election) {
   return found;
 }
 
+/** Whether no other election came between these two. A node that was restarted has forgotten those that it saw before. */
+function isNextElection(events, earlier, later) {
+  if (later.term === earlier.term + 1) return true;
+  const witnesses = new Set();
+  for (const { kind, observer, node, term } of events) {
+    if (kind === 'started') witnesses.delete(observer);
+    if (kind !== ELECTED && !(kind === 'leader' && node)) continue;
+    if (term === earlier.term) witnesses.add(observer);
+    if (term === later.term && witnesses.has(observer)) return true;
+  }
+  return false;
+}
+
 /**
  * Returns the changes of coordinator, the latest first. Each: {token, node, was, planned, reason, at, from, millis, steps}. `was`,
- * the previous coordinator, is null for the first known change; `millis` is null if no node reported the loss.
+ * the previous coordinator, is null if it is not known; `millis` is null if no node reported the loss.
  *
  * @param events the oldest first
  */
 export function changes(events) {
   const all = elections(events);
   return all.map(({ node, term, event }, i) => {
-    const was = all[i + 1] ?? null;
+    const was = all[i + 1] && isNextElection(events, all[i + 1], all[i]) ? all[i + 1] : null;
     const loss = findLoss(events, event);
     const end = was && events.find((other) => other.kind === 'revoked' && other.observer === was.node && other.term === was.term);
     const reason = end?.text || loss?.text || '';

@@ -3,7 +3,7 @@
 import { byId } from './dom.js';
 import { markDown, nodes } from './model.js';
 import { askNode, Refusal } from './nodes.js';
-import { number, problem, say } from './words.js';
+import { currentLanguage, number, problem, say, tell } from './words.js';
 
 export const COMMANDS = ['pause', 'kill', 'restart'];
 
@@ -26,7 +26,7 @@ export const canControl = () => demo?.controls ?? false;
 export const isKnown = () => demo !== null;
 
 /** The address of a page that replays an election message by message; null if there is none. */
-export const replayAddress = (token) => (demo?.address ? `${demo.address}election?token=${token}` : null);
+export const replayAddress = (token) => (demo?.address ? `${demo.address}election?token=${token}&lang=${currentLanguage()}` : null);
 
 /** Returns how long the demonstration's client waited for its slowest sale between two times; null if none was slow. */
 export function longestWait(from, to) {
@@ -59,7 +59,7 @@ export async function sendCommand(kind, one) {
     if (kind !== 'restart') setTimeout(() => { markDown(one); repaint(); }, COMMAND_MILLIS);
     repaint();
   } catch (failure) {
-    byId('demo-error').textContent = say('demo.failed', failure instanceof Refusal ? problem(failure) : say('node.silent'));
+    tell(byId('demo-error'), () => say('demo.failed', failure instanceof Refusal ? problem(failure) : say('node.silent')));
   }
 }
 

@@ -1,7 +1,7 @@
 // The period, chain and store for which the manager's page shows sales. The address contains them, for *Back* and bookmarks.
 
 import { byId, make, show } from './dom.js';
-import { chains, stores } from './names.js';
+import { chains, storeName, stores } from './names.js';
 import { today } from './shop-clock.js';
 import { day, say } from './words.js';
 
@@ -18,7 +18,7 @@ export function fillChoices() {
   const fill = (id, first, all) => {
     const choice = byId(id);
     const chosen = choice.options.length > 0 ? choice.value : asked.get(id);
-    show(choice, make('option', { value: '' }, first), ...all.map((one) => make('option', { value: one.id }, one.name)));
+    show(choice, make('option', { value: '' }, first), ...all.map((one) => make('option', { value: one.id }, one.label ?? one.name)));
     choice.value = all.some((one) => one.id === chosen) ? chosen : '';
   };
   if (stores.length === 0) return;
@@ -32,7 +32,7 @@ export const period = () => ({ from: byId('from').value, to: byId('to').value })
 export const place = () => ({ chain: byId('store').value ? '' : byId('chain').value, store: byId('store').value });
 
 /** Returns the name of a result of `place`; undefined for all chains. */
-export const placeName = ({ chain, store }) => (store ? stores : chains).find((one) => one.id === (store || chain))?.name;
+export const placeName = ({ chain, store }) => (store ? storeName(store) : chains.find((one) => one.id === chain)?.name);
 
 /** Returns the query of an address with these parameters, without the empty ones. */
 export function query(parameters) {

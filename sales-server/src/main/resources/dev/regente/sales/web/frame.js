@@ -8,6 +8,7 @@ const PROBE_MILLIS = 1500;
 const OVERDUE_MILLIS = 5000;
 
 let link = null;
+let isStalled = false;
 // The latest load of each part of the page.
 const loads = new Map();
 
@@ -15,8 +16,16 @@ function paint() {
   const element = byId('link');
   if (link === null) return;
   const isOverdue = [...loads.values()].some((load) => load.isOverdue);
-  element.className = 'link ' + (link.live && !isOverdue ? 'live' : 'lost');
-  element.textContent = link.live ? say(isOverdue ? 'link.overdue' : 'link.live', new URL(link.url).host) : say('link.lost');
+  element.className = 'link ' + (link.live && !isOverdue && !isStalled ? 'live' : 'lost');
+  const key = isOverdue ? 'link.overdue' : 'link.live';
+  element.textContent = link.live ? say(isStalled ? 'link.stalled' : key, new URL(link.url).host) : say('link.lost');
+}
+
+/** Notes whether the node that serves this page knows no coordinator, and so hears of no sale. */
+export function markStalled(stalled) {
+  if (isStalled === stalled) return;
+  isStalled = stalled;
+  paint();
 }
 
 /** Awaits the new figures of a part of the page. If they take long, the page says so instead of calling itself live. */

@@ -1,5 +1,6 @@
 // The history of elections: a card for each change of coordinator, and the list of all events.
 
+import { PLANNED } from './changes.js';
 import { replayAddress, longestWait } from './demo.js';
 import { byId, make, show } from './dom.js';
 import { hasText, moment, number, say, currentLanguage } from './words.js';
@@ -20,11 +21,14 @@ function title(change) {
 
 function reasonText(change) {
   const key = 'why.' + change.reason;
-  return hasText(key) ? say(key, change.was ?? change.node) : null;
+  // most reasons are about the previous coordinator
+  const namesNobody = () => say(key, 1) === say(key, 2);
+  return hasText(key) && (change.was !== null || namesNobody()) ? say(key, change.was) : null;
 }
 
 function sentence(line) {
   if (line.kind === 'leader' && !line.node) return say('event.leader.none');
+  if (line.kind === 'suspect' && PLANNED.has(line.text)) return say('event.left', line.node);
   const key = 'event.' + line.kind;
   return hasText(key) ? say(key, line.term ?? '', line.node ?? '') : line.kind;
 }

@@ -4,7 +4,7 @@ import { byId, make, retype } from './dom.js';
 import { ask, listen, poll, Refusal, onCurrency } from './nodes.js';
 import { plainCpf, register } from './register.js';
 import { tab } from './storage.js';
-import { applyWords, problem, say, learnCurrency } from './words.js';
+import { applyWords, problem, say, tell, learnCurrency } from './words.js';
 
 const KEY = 'regente.session';
 const PAGES = { manager: '/', seller: '/sell' };
@@ -24,7 +24,7 @@ export function failed(error, show) {
   if (!(error instanceof Refusal)) throw error;
   if (error.status === 401 && error.reason !== 'wrong-login') {
     // an answer to a request from before the logout is of no interest
-    if (present) endSession(problem(error));
+    if (present) endSession(() => problem(error));
   } else {
     show(problem(error));
   }
@@ -46,7 +46,7 @@ function openImport({ target: section }) {
   if (present && section.open && !place.hasChildNodes()) page.openImport(place);
 }
 
-function endSession(why) {
+function endSession(why = () => '') {
   for (const dialog of document.querySelectorAll('dialog')) dialog.close();
   byId('import').open = false;
   byId('import').lastElementChild.replaceChildren();
@@ -55,7 +55,7 @@ function endSession(why) {
   byId('work').hidden = true;
   byId('login').hidden = false;
   byId('register').hidden = true;
-  byId('login-error').textContent = why;
+  tell(byId('login-error'), why);
   byId(byId('cpf').value ? 'password' : 'cpf').focus();
   page.leave();
   follow();
@@ -63,7 +63,7 @@ function endSession(why) {
 
 function logOut() {
   const { token } = present;
-  endSession('');
+  endSession();
   ask('/api/session', { method: 'DELETE', token }).catch(() => {});
 }
 
@@ -97,7 +97,7 @@ async function logIn(event) {
   const error = byId('login-error');
   error.textContent = '';
   if (!/^\d{11}$/.test(cpf) || password === '') {
-    error.textContent = say('login.fill');
+    tell(error, () => say('login.fill'));
     retype(byId(/^\d{11}$/.test(cpf) ? 'password' : 'cpf'));
     return;
   }
@@ -108,7 +108,7 @@ async function logIn(event) {
     enterPage();
   } catch (refusal) {
     if (!(refusal instanceof Refusal)) throw refusal;
-    error.textContent = problem(refusal);
+    tell(error, () => problem(refusal));
     // the server does not reveal whether the CPF has an account
     byId('register').hidden = refusal.reason !== 'wrong-login';
     retype(byId('password'));
@@ -144,5 +144,5 @@ export function begin(own) {
   const stored = tab.get(KEY);
   present = stored?.role in PAGES ? stored : null;
   if (present) enter();
-  else endSession('');
+  else endSession();
 }

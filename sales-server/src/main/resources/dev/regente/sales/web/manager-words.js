@@ -57,6 +57,8 @@ addWords({
   'add.account': ['New account…', 'Nova conta…'],
   'add.store': ['New store…', 'Nova loja…'],
   'add.store.title': ['New store', 'Nova loja'],
+  'add.store.exists': ['The store {0} with this CNPJ exists already. Its id is {1}.', 'A loja {0} já existe com este CNPJ. O id dela é {1}.'],
+  'problem.store-exists': ['Someone else has just added a store with this name and CNPJ.', 'Outra pessoa acabou de cadastrar uma loja com este nome e este CNPJ.'],
   'add.password': ['First password', 'Primeira senha'],
   'close.button': ['Close…', 'Encerrar…'],
   'close.title': ['Close this account? All its logins end now; its sales stay.', 'Encerrar esta conta? Todos os acessos dela terminam agora; as vendas ficam.'],

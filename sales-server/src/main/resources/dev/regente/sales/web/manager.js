@@ -5,7 +5,7 @@ import { paintAccounts, paintStores, startAccounts } from './accounts.js';
 import { loadBreakdowns, paintBreakdowns } from './breakdowns.js';
 import { byId, make } from './dom.js';
 import { fillChoices, followCalendar, namedPeriod, period, periodError, periodName, place, placeName, query, rememberFilters, startFilters } from './filters.js';
-import { awaitFigures, start } from './frame.js';
+import { awaitFigures, markStalled, start } from './frame.js';
 import { open as openImport } from './import.js';
 import { loadSales, paintSales, showFirstPage, showMore, startSales } from './latest-sales.js';
 import { begin, failed, session } from './login.js';
@@ -13,7 +13,7 @@ import { hasKnownNames, loadNames, stores } from './names.js';
 import { ask, onChange } from './nodes.js';
 import { loadReports, paintReports } from './reports.js';
 import { checkTime, today } from './shop-clock.js';
-import { say, onLanguage, currentLanguage } from './words.js';
+import { problem, say, tell, onLanguage, currentLanguage } from './words.js';
 
 const RELOAD_MILLIS = 700;
 
@@ -37,8 +37,8 @@ function paintFilterNames() {
   if (shownPeriod) byId('period-name').textContent = [placeName(shownPlace), periodName(shownPeriod)].filter(Boolean).join(' · ');
 }
 
-const report = (error) => failed(error, (text) => {
-  byId('work-error').textContent = text;
+const report = (error) => failed(error, () => {
+  tell(byId('work-error'), () => problem(error));
   byId('busy').textContent = '';
   noteFailure(error);
 });
@@ -58,7 +58,7 @@ async function load() {
   // figures of another period or store must not stand below the new choice
   if (asked !== shown) {
     byId('work').classList.add('outdated');
-    byId('busy').textContent = say('busy');
+    tell(byId('busy'), () => say('busy'));
   }
   const days = namedPeriod();
   const where = place();
@@ -110,14 +110,14 @@ function reloadSoon() {
 function showChosen() {
   showFirstPage();
   const error = periodError();
-  byId('work-error').textContent = error ?? '';
+  tell(byId('work-error'), () => periodError() ?? '');
   byId('work').classList.toggle('outdated', error !== null);
   if (!error) reload();
 }
 
 async function exportCsv() {
   const error = periodError();
-  byId('work-error').textContent = error ?? '';
+  tell(byId('work-error'), () => periodError() ?? '');
   if (error) return;
   const button = byId('export');
   button.disabled = true;
@@ -156,6 +156,7 @@ begin({
   enter: reload,
   leave() {
     generation++;
+    markStalled(false);
     isLoading = false;
     shown = null;
     reloadNeeded = false;
@@ -163,6 +164,7 @@ begin({
     byId('work').classList.add('outdated');
   },
   onEvent(name, event) {
+    if (name === 'cluster') markStalled(!event.leader);
     if (name === 'sale' || name === 'skipped' || name === 'refused') reloadSoon();
     else if (name === 'cluster' && event.leader && (reloadNeeded || (loadedOn && loadedOn !== today()))) reloadSoon();
   },

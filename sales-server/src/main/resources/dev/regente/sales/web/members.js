@@ -81,7 +81,7 @@ function paintCard(one) {
   const now = state(one);
   const on = card(one);
   on.article.className = 'card member ' + now.word;
-  show(on.name, say('node', one.id), ' ', make('small', {}, say('node.' + (one.role ?? 'voter'))));
+  show(on.name, say('node', one.id), ' ', make('small', {}, say(one.principal ? 'node.principal' : 'node.' + (one.role ?? 'voter'))));
   on.state.textContent = now.text;
   show(on.facts, ...facts(one));
   on.buttons.hidden = !canControl();

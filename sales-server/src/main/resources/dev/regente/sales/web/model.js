@@ -39,8 +39,8 @@ export function updateCluster(cluster) {
     for (const id of members.keys()) if (!cluster.nodes.some((one) => one.id === id)) members.delete(id);
   }
   for (const one of cluster.nodes) {
-    const { role, address, lastIndex, lag } = one;
-    Object.assign(member(one.id), { role, address, lastIndex, lag, http: one.http ?? member(one.id).http });
+    const { role, principal, address, lastIndex, lag } = one;
+    Object.assign(member(one.id), { role, principal: principal ?? member(one.id).principal, address, lastIndex, lag, http: one.http ?? member(one.id).http });
   }
   // a node that was removed still answers
   const self = members.get(cluster.self) ?? {};

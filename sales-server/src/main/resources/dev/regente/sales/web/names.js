@@ -1,6 +1,7 @@
 // The stores, chains and sellers, which sales name by id.
 
 import { get } from './login.js';
+import { withLabels } from './words.js';
 
 export let stores = [];
 export let chains = [];
@@ -9,7 +10,7 @@ export let areNamesLoaded = false;
 
 export async function loadNames() {
   [stores, chains, sellers] = await Promise.all([
-    get('/api/stores').then((answer) => answer.stores),
+    get('/api/stores').then((answer) => withLabels(answer.stores)),
     get('/api/chains').then((answer) => answer.chains),
     get('/api/users?role=seller').then((answer) => answer.users),
   ]);
@@ -22,6 +23,6 @@ export function hasKnownNames(sales) {
   return stores.length > 0 && sales.every((sale) => ids.has(sale.store) && ids.has(sale.seller));
 }
 
-export const storeName = (id) => stores.find((store) => store.id === id)?.name ?? id;
+export const storeName = (id) => stores.find((store) => store.id === id)?.label ?? id;
 
 export const sellerName = (cpf) => sellers.find((seller) => seller.cpf === cpf)?.name ?? cpf;

@@ -51,6 +51,13 @@ async function dated(item) {
   return settled;
 }
 
+/** Returns the refusal in plainer terms: for the server, a void sale is one of which nothing is left to return. */
+async function explain(refusal, { original }, token) {
+  if (refusal.reason !== 'return-too-large') return refusal;
+  const sale = await ask('/api/sales/' + encodeURIComponent(original), { token }).catch(() => null);
+  return sale?.voided ? { reason: 'already-void', message: refusal.message } : refusal;
+}
+
 /** Marks a sale as refused for good, unless it was undone or discarded meanwhile. */
 function refuse(item, { reason, message }) {
   const kept = device.get(keyOf(item));
@@ -95,7 +102,7 @@ export function startSending(session, { recorded, changed, ended }) {
           changed(trouble);
           if (error.status === 0) return trouble;
         } else {
-          refuse(item, error);
+          refuse(item, await explain(error, item.sale, session.token));
           changed(null);
         }
       }

@@ -5,16 +5,19 @@ import { openDialog } from './dialog.js';
 import { byId, make, show } from './dom.js';
 import { awaitFigures } from './frame.js';
 import { failed, get, session } from './login.js';
+import { waiting } from './outbox.js';
 import { paymentName } from './payments.js';
 import { typedAt } from './sale-id.js';
 import { readingInDoubt, today } from './shop-clock.js';
 import { storeName } from './stores.js';
 import { isUndo } from './undone.js';
-import { day, money, say } from './words.js';
+import { day, money, problem, say, tell } from './words.js';
 
 // The server's limit for one request.
 const PAGE = 500;
 const FIRST_ROWS = 30;
+// A list of this age is loaded again: a manager may have voided a sale.
+const FRESH_MILLIS = 8000;
 
 let sales = [];
 // Those that were recorded since the last load began: its answer may be without them.
@@ -22,6 +25,9 @@ let added = [];
 // Whether a server has sent the sales of the chosen day, and whether the last attempt to load them has failed.
 let isKnown = false;
 let hasFailed = false;
+// The returns that this page has recorded since the list was loaded, whatever their day.
+let returns = [];
+let loadedAt = Infinity;
 let rows = FIRST_ROWS;
 let generation = 0;
 let shownToday = '';
@@ -29,8 +35,15 @@ let record = () => {};
 
 const cents = (amount) => Math.round(Number(amount) * 100);
 
-/** Returns the cents of a sale that can still come back. */
-const left = (sale) => sales.filter((one) => one.original === sale.id && !one.voided).reduce((sum, one) => sum + cents(one.amount), cents(sale.amount));
+const sumOf = (entries) => entries.reduce((sum, one) => sum + Math.abs(cents(one.amount)), 0);
+
+/** Returns the cents of a sale that can still come back. A return that waits on this device has been paid too. */
+function left(sale) {
+  const isOfSale = (one) => one.original === sale.id && !one.voided;
+  const seen = new Map([...returns, ...sales].filter(isOfSale).map((one) => [one.id, one]));
+  const unsent = waiting(session()?.cpf).filter((item) => !item.refused && isOfSale(item.sale) && !seen.has(item.sale.id)).map((item) => item.sale);
+  return cents(sale.amount) - Math.max(cents(sale.refunded ?? 0), sumOf([...seen.values()])) - sumOf(unsent);
+}
 
 const texts = (sale) => [sale.product, isUndo(sale) ? '' : sale.note, storeName(sale.store), paymentName(sale.payment), typedAt(sale)].filter(Boolean);
 
@@ -98,6 +111,8 @@ export function paintOwnSales() {
 export async function loadOwnSales() {
   const mine = ++generation;
   added = [];
+  loadedAt = Infinity;
+  const earlierReturns = returns;
   const date = byId('day').value;
   if (date === '') return;
   const cpf = session().cpf;
@@ -111,15 +126,19 @@ export async function loadOwnSales() {
     } while (after && mine === generation);
     if (mine !== generation || session()?.cpf !== cpf) return;
     byId('own-error').textContent = '';
+    const before = JSON.stringify([isKnown, sales, returns]);
     isKnown = true;
     hasFailed = false;
+    loadedAt = performance.now();
     const ids = new Set(loaded.map((sale) => sale.id));
     sales = added.filter((sale) => !ids.has(sale.id)).concat(loaded);
-    paintOwnSales();
+    returns = returns.filter((one) => !earlierReturns.includes(one));
+    // an unchanged list keeps the focus
+    if (JSON.stringify([isKnown, sales, returns]) !== before) paintOwnSales();
   } catch (error) {
-    failed(error, (text) => {
+    failed(error, () => {
       if (mine !== generation) return;
-      byId('own-error').textContent = text;
+      tell(byId('own-error'), () => problem(error));
       markOwnSalesFailed();
     });
   }
@@ -131,15 +150,16 @@ export function markOwnSalesFailed() {
   paintOwnSales();
 }
 
-/** Loads the sales again if the last attempt has failed. */
-export function retryOwnSales() {
-  if (!hasFailed) return;
+/** Loads the sales again if the last attempt has failed, or if the list is old and somebody sees it. */
+export function refreshOwnSales() {
+  if (!hasFailed && (document.hidden || performance.now() - loadedAt < FRESH_MILLIS)) return;
   hasFailed = false;
   loadOwnSales();
 }
 
 function forget() {
   sales = [];
+  returns = [];
   isKnown = hasFailed = false;
   rows = FIRST_ROWS;
   byId('own-error').textContent = '';
@@ -161,6 +181,11 @@ export function followToday() {
 
 /** Adds a sale that was just recorded, if it belongs to the chosen day. */
 export function addOwnSale(sale) {
+  if (sale.original) {
+    returns = [sale, ...returns];
+    paintOwnSales();
+    loadOwnSales();
+  }
   if (isYesterday()) openOwnSales();
   else if (sale.date === byId('day').value) {
     added.unshift(sale);

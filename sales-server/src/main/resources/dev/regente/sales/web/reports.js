@@ -4,7 +4,7 @@ import { bars, ranking } from './charts.js';
 import { byId, make, show } from './dom.js';
 import { period, place, query } from './filters.js';
 import { get } from './login.js';
-import { stores } from './names.js';
+import { storeName, stores } from './names.js';
 import { money, month, number, say, shortDay } from './words.js';
 
 // A longer period is drawn by month.
@@ -80,7 +80,8 @@ function paintRankings() {
   if (bestChains) ranking(byId('chains'), bestChains.ranking, say('rank.chains'));
   if (!bestStores) return;
   const of = new Map(stores.map((one) => [one.id, one.chain]));
-  const ranked = bestStores.ranking.filter((one) => chain === '' || of.get(one.id) === chain);
+  const ranked = bestStores.ranking.filter((one) => chain === '' || of.get(one.id) === chain)
+    .map((one) => (of.has(one.id) ? { ...one, name: storeName(one.id) } : one));
   paintBest(byId('best-store'), ranked);
   ranking(byId('stores'), ranked, say('rank.stores'));
 }

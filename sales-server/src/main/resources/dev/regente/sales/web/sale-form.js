@@ -52,7 +52,11 @@ function moveToToday() {
   shownToday = today();
 }
 
+/** Lets the style shrink a long amount, so that all its digits are seen. */
+const fitAmount = () => byId('amount').style.setProperty('--length', Math.max(1, byId('amount').value.length));
+
 function saveDraft() {
+  fitAmount();
   tab.set(DRAFT, { seller, returned: byId('returned').checked, ...Object.fromEntries(TEXTS.map((id) => [id, byId(id).value])) });
 }
 
@@ -109,12 +113,14 @@ function readSale() {
 /** Shows the stores and the date as the servers have told them meanwhile. */
 export function refreshForm() {
   moveToToday();
+  fitAmount();
   paintChoices();
 }
 
 /** Shows a sale that was refused, to be corrected. */
 export function correct(sale) {
   for (const id of [...TEXTS, 'store', 'date']) byId(id).value = sale[id] ?? '';
+  fitAmount();
   markReturn(sale.returned === true);
   saveDraft();
   retype(byId('amount'));

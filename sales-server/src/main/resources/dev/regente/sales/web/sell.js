@@ -7,7 +7,7 @@ import { open as openImport } from './import.js';
 import { begin, failed, get, session } from './login.js';
 import { learnNodes } from './nodes.js';
 import { discard, isFragile, keep, startSending, waiting, waitingOfOthers } from './outbox.js';
-import { addOwnSale, clearOwnSales, followToday, markOwnSalesFailed, openOwnSales, paintOwnSales, retryOwnSales, startOwnSales } from './own-sales.js';
+import { addOwnSale, clearOwnSales, followToday, loadOwnSales, markOwnSalesFailed, openOwnSales, paintOwnSales, refreshOwnSales, startOwnSales } from './own-sales.js';
 import { correct, openForm, paintChoices, paintQuestion, refreshForm, startForm } from './sale-form.js';
 import { checkTime, isDayInDoubt, onTime } from './shop-clock.js';
 import { device } from './storage.js';
@@ -91,6 +91,7 @@ function record(sale, reading) {
     paint();
   }, UNDO_MILLIS);
   sending.wake();
+  if (sale.original) paintOwnSales();
   paint();
 }
 
@@ -139,6 +140,8 @@ function enter() {
     },
     changed(refusal) {
       trouble = refusal;
+      // a sale or return was refused for good, perhaps because the list is outdated
+      if (!refusal && session()) loadOwnSales().then(paintOwnSales);
       paint();
     },
     ended: (refusal) => failed(refusal, () => {}),
@@ -172,7 +175,7 @@ begin({
     if (trouble) sending.wake();
     if (isLoaded) {
       watchClock();
-      retryOwnSales();
+      refreshOwnSales();
     } else {
       load();
     }

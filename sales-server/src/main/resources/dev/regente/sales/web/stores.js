@@ -1,6 +1,7 @@
 // The stores, which this device remembers: so one can sell before a coordinator answers.
 
 import { device } from './storage.js';
+import { withLabels } from './words.js';
 
 const KEY = 'regente.stores';
 
@@ -10,4 +11,4 @@ export const allStores = () => known();
 
 export const storeName = (id) => known().find((one) => one.id === id)?.name ?? id;
 
-export const learnStores = (stores) => device.set(KEY, stores.map(({ id, name }) => ({ id, name })));
+export const learnStores = (stores) => device.set(KEY, withLabels(stores).map(({ id, label }) => ({ id, name: label })));

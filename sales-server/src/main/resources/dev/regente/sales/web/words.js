@@ -8,6 +8,7 @@ const WORDS = {
   'nav.cluster': ['Cluster', 'Cluster'],
   'language': ['Português', 'English'],
   'link.overdue': ['Figures may be out of date; loading…', 'Os valores podem estar desatualizados; carregando…'],
+  'link.stalled': ['Figures are not current: no coordinator', 'Valores desatualizados: sem coordenador'],
   'link.live': ['Live from {0}', 'Ao vivo de {0}'],
   'link.lost': ['Looking for another node…', 'Procurando outro nó…'],
   'login.title': ['Log in', 'Entrar'],
@@ -165,6 +166,26 @@ export function problem(refusal) {
   return key in WORDS ? say(key) : refusal.message;
 }
 
+/** Whether two names differ only in case and accents. */
+export const isSameName = (one, other) => format('Collator', { sensitivity: 'base' }).compare(one, other) === 0;
+
+/** Gives each store a `label`: its name, and its id too if another store has that name. */
+export function withLabels(stores) {
+  const collator = format('Collator', { sensitivity: 'base' });
+  const sorted = [...stores].sort((one, other) => collator.compare(one.name, other.name));
+  const namesakes = new Set(sorted.filter((one, i) => [sorted[i - 1], sorted[i + 1]].some((other) => other && collator.compare(one.name, other.name) === 0)));
+  return stores.map((one) => ({ ...one, label: namesakes.has(one) ? `${one.name} (${one.id})` : one.name }));
+}
+
+/** The elements that `tell` has filled, each with its text and the function that made it. */
+const told = new Map();
+
+/** Shows a message, which follows a change of language until the element gets another text. words: returns the message. */
+export function tell(element, words) {
+  element.textContent = words();
+  told.set(element, { text: element.textContent, words });
+}
+
 /** Calls the listener now and after each change of language. */
 export function onLanguage(listener) {
   listeners.push(listener);
@@ -179,6 +200,7 @@ export function applyWords(place) {
 export function applyLanguage() {
   document.documentElement.lang = locale();
   applyWords(document);
+  for (const [element, { text, words }] of told) if (element.textContent === text) tell(element, words);
   for (const listener of listeners) listener();
 }
 

@@ -66,6 +66,8 @@ class ReturnsIT {
         assertThat(sell("b", "1.00", ", 'original': 'a'").reason()).isEqualTo("bad-original");
         assertThat(total()).isEqualTo("70.00");
         String day = "?from=2026-02-27&to=2026-02-27";
+        assertThat(server.get("/api/sales" + day, ana).json().findValuesAsText("refunded"))
+                .containsExactly("30.00");
         assertThat(server.get("/api/reports/payments" + day, lucas).json().path("payments"))
                 .hasToString("[{\"name\":\"pix\",\"count\":2,\"total\":\"70.00\"}]");
         assertThat(server.get("/api/reports/customers" + day, lucas).json().path("customers"))

@@ -261,6 +261,9 @@ class SalesHttpIT {
         Answer added = server.post("/api/stores", lucas, store);
         assertThat(added.status()).isEqualTo(201);
         assertThat(added.json().path("id").asText()).hasSize(36);
+        Answer twin = server.post("/api/stores", lucas, store.replace("Nova 1", "NOVA 1"));
+        assertProblem(twin, 409, "store-exists", "not-done");
+        assertThat(twin.detail()).contains("Nova 1", added.json().path("id").asText());
         assertThat(server.get("/api/stores", lucas).json().path("stores")).hasSize(7);
         assertProblem(
                 server.post("/api/stores", lucas, store.replace("nova", "none")), 404, "unknown-chain", "not-done");

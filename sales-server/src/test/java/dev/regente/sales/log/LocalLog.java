@@ -101,8 +101,8 @@ public class LocalLog implements SalesLog, AutoCloseable {
                 OptionalLong.of(serving ? 0 : 42),
                 List.of(
                         new ClusterStatus.Node(
-                                self, "127.0.0.1:7101", "voter", OptionalLong.of(database.appliedIndex()), here),
-                        new ClusterStatus.Node(other, "127.0.0.1:7102", "voter", OptionalLong.empty(), elsewhere)),
+                                self, "127.0.0.1:7101", "voter", 0, OptionalLong.of(database.appliedIndex()), here),
+                        new ClusterStatus.Node(other, "127.0.0.1:7102", "voter", 0, OptionalLong.empty(), elsewhere)),
                 Optional.empty(),
                 ClockComparison.of(
                         self,

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.kit.FaultProxy;
+import dev.regente.sales.database.SalesView;
+import dev.regente.sales.database.SharedDatabase;
 import dev.regente.sales.http.PostgresFixture;
 import dev.regente.sales.log.ReplicatedLog;
 import java.net.InetAddress;
@@ -65,6 +67,13 @@ class SharedClusterIT {
     @BeforeEach
     void awaitPrincipal() throws Exception {
         await("the principal serves", () -> cluster.serves(3) && acceptsLogins(3));
+    }
+
+    @Test
+    void databaseRemembersTheZone() {
+        try (SharedDatabase database = SharedDatabase.open(url, "sales")) {
+            assertThat(database.read(SalesView::findZone)).contains("UTC");
+        }
     }
 
     private JsonNode get(int id, String path) throws Exception {

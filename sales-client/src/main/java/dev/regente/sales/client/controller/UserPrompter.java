@@ -158,7 +158,12 @@ final class UserPrompter {
     Optional<CatalogEntry> chooseFromMenu(String titleKey, List<CatalogEntry> places) throws EndOfInput {
         showMessage(titleKey);
         for (int i = 0; i < places.size(); i++) {
-            show(String.format("%4d) %s", i + 1, places.get(i).name()));
+            CatalogEntry place = places.get(i);
+            boolean hasNamesake = places.stream()
+                            .filter(each -> each.name().equals(place.name()))
+                            .count()
+                    > 1;
+            show(String.format("%4d) %s%s", i + 1, place.name(), hasNamesake ? " (" + place.id() + ")" : ""));
         }
         showMessage("menu.leave");
         while (true) {

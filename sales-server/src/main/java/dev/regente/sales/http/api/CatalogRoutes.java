@@ -1,5 +1,6 @@
 package dev.regente.sales.http.api;
 
+import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Chain;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Decision;
@@ -7,8 +8,10 @@ import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.Store;
 import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.JsonBody;
+import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.exchange.Reply;
 import dev.regente.sales.http.exchange.ResponseJson;
+import dev.regente.sales.table.TextNormalizer;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
@@ -50,9 +53,32 @@ public record CatalogRoutes(SalesGateway api) {
                 InputValidation.parseCnpj(body.requireText("cnpj")),
                 InputValidation.checkId("chain", body.requireText("chain")));
         return api.authenticateManager(exchange, "add a store")
+                .thenCompose(caller -> api.readLinearizable(view -> {
+                    rejectTwin(view, store);
+                    return caller;
+                }))
                 .thenCompose(caller -> api.submit(
                         new Command.AddStore(store, caller.cpf(), api.nowMillis()), Decision.StoreAdded.class))
                 .thenApply(added -> Reply.createdOrRepeated(added.repeat(), ResponseJson.fromStore(added.store())));
+    }
+
+    /** Refuses a second store with the same name and CNPJ, because stores can be neither renamed nor removed. */
+    private static void rejectTwin(SalesView view, Store store) {
+        if (view.findStore(store.id()).isPresent()
+                || view.findChain(store.chain()).isEmpty()) {
+            // The log answers a retry and an unknown chain.
+            return;
+        }
+        String name = TextNormalizer.normalize(store.name());
+        for (Store other : view.listStores()) {
+            if (other.cnpj().equals(store.cnpj())
+                    && TextNormalizer.normalize(other.name()).equals(name)) {
+                throw Problem.of(
+                        409,
+                        "store-exists",
+                        "the store " + other.name() + " with this CNPJ exists already; its id is " + other.id());
+            }
+        }
     }
 
     /**

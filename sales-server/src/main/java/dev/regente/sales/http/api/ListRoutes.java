@@ -3,6 +3,7 @@ package dev.regente.sales.http.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.database.SaleFilter;
 import dev.regente.sales.database.SalesView;
+import dev.regente.sales.domain.Cents;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.http.exchange.AuthenticatedUser;
@@ -13,6 +14,7 @@ import dev.regente.sales.http.exchange.Reply;
 import dev.regente.sales.http.exchange.ResponseJson;
 import dev.regente.sales.http.node.RouteContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -60,10 +62,14 @@ public final class ListRoutes {
             boolean more = page.size() > limit;
             List<SalesView.ListedSale> shown = more ? page.subList(0, limit) : page;
             Set<String> voidedAlone = view.findVoidedAlone(shown);
+            Map<String, Long> refunded = view.sumReturns(shown);
             ObjectNode answer = ResponseJson.createObjectWithList("sales", shown, listed -> {
                 ObjectNode sale = ResponseJson.fromSale(listed.sale());
                 if (voidedAlone.contains(listed.sale().id())) {
                     sale.withObjectProperty("void").put("alone", true);
+                }
+                if (refunded.containsKey(listed.sale().id())) {
+                    sale.put("refunded", Cents.format(refunded.get(listed.sale().id())));
                 }
                 return sale;
             });

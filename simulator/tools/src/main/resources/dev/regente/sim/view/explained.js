@@ -160,7 +160,8 @@ const Explained = {
   },
   patterns: [
     [/^promised-to-(n\d+)$/, "promised to $1", "prometido a $1"],
-    [/^(lap|pre-check): (\d+) of (\d+) needed said yes$/, "$1: $2 of $3 needed said yes", "$1: $2 dos $3 necessários disseram sim"],
+    [/^(?:lap|pre-check): (\d+) of (\d+) needed said yes$/, "pre-vote: $1 of $2 needed said yes", "pré-votação: $1 dos $2 necessários disseram sim"],
+    [/^pre-check: nobody has links to (\d+)$/, "no eligible node can reach the $1 voters that it needs", "nenhum nó elegível alcança os $1 votantes necessários"],
     [/^two-way links to (\d+) of (\d+) needed$/, "two-way links to $1 of $2 needed", "enlaces nos dois sentidos com $1 dos $2 necessários"],
     [/^not-eligible: not-admitted$/, "not admitted yet", "ainda não admitido"],
     [/^a new disk: waits to hear whether \[(.*?)\] knew another one$/, "a new disk: waits for $1 to confirm that this node had no disk before", "disco novo: espera saber se $1 conhecia outro"],
