@@ -4,8 +4,6 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.runtime.CapturedLog;
-import dev.regente.election.schedule.Schedule;
-import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.support.Await;
 import java.nio.file.Path;
@@ -22,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real nodes whose event loop stands still for longer than the lease. */
 class PausedLeaderIT {
@@ -30,7 +28,6 @@ class PausedLeaderIT {
     Path dir;
 
     private final List<Election> nodes = new ArrayList<>();
-    private final List<String> suspicions = new CopyOnWriteArrayList<>();
     private final Semaphore mayEnd = new Semaphore(0);
     private final Map<Long, Integer> leaderByToken = new ConcurrentHashMap<>();
     /** The token of the first leadership whose work has begun. */
@@ -52,9 +49,7 @@ class PausedLeaderIT {
                     .data(dir.resolve("n" + id))
                     .withoutWarmUp()
                     .listener(event -> {
-                        if (event.kind() == ElectionEvent.Kind.SUSPECT) {
-                            suspicions.add(event.reason());
-                        } else if (event.kind() == ElectionEvent.Kind.ELECTED) {
+                        if (event.kind() == ElectionEvent.Kind.ELECTED) {
                             leaderByToken.put(event.term(), self);
                         }
                     });
@@ -73,58 +68,35 @@ class PausedLeaderIT {
                 .join();
     }
 
-    /** The work is slow to stop from the start, so a pause of the machine can only stand in for that of the test. */
+    /** The task is slow to stop from the start, so a pause of the machine can only stand in for that of the test. */
     @ParameterizedTest
-    @CsvSource({"task, BULLY", "task, RING", "onRevoked, BULLY", "job, RING"})
-    void successorFollowsTheEndOfTheWorkAndNotTheTimeout(String work, Algorithm algorithm) throws Exception {
-        start(2, builder -> {
-            builder.algorithm(algorithm).timeout(Duration.ofMinutes(1)).lease(Duration.ofSeconds(2));
-            return switch (work) {
-                case "task" ->
-                    builder.whileLeader(lead -> {
-                        lead.onStop(mayEnd::acquireUninterruptibly);
-                        workToken.complete(lead.token());
-                    });
-                case "onRevoked" ->
-                    builder.onElected(lead -> workToken.complete(lead.token()))
-                            .onRevoked((lead, reason) -> mayEnd.acquireUninterruptibly());
-                default -> builder;
-            };
-        });
-        if (work.equals("job")) {
-            ScheduledJob job = ScheduledJob.of(
-                    "report", Schedule.every(Duration.ofMillis(1)), new JobShutdownIT.Store(), (slot, token) -> {
-                        workToken.complete(token);
-                        mayEnd.acquireUninterruptibly();
-                    });
-            new Thread(() -> await(() -> {
-                        nodes.forEach(job::runDue);
-                        return workToken.isDone();
-                    }))
-                    .start();
-        }
+    @EnumSource(Algorithm.class)
+    void successorWaitsNeitherForTheTaskNorForATimeoutAboveTheLease(Algorithm algorithm) throws Exception {
+        start(2, builder -> builder.algorithm(algorithm)
+                .timeout(Duration.ofHours(1))
+                .lease(Duration.ofSeconds(2))
+                .whileLeader(lead -> {
+                    lead.onStop(mayEnd::acquireUninterruptibly);
+                    workToken.complete(lead.token());
+                }));
         await(() -> workToken.isDone() && leaderByToken.containsKey(workToken.get()));
         long token = workToken.get();
         int leaderId = leaderByToken.get(token);
         Election leader = nodes.get(leaderId - 1);
-        suspicions.clear();
 
         pauseUntil(leader, () -> !leader.isLeader());
         await(mayEnd::hasQueuedThreads);
-        Thread.sleep(300);
-        assertThat(suspicions).isEmpty();
 
-        mayEnd.release(1000);
         await(() -> leaderByToken.entrySet().stream()
                 .anyMatch(each -> each.getKey() > token && each.getValue() != leaderId));
-        assertThat(suspicions).startsWith("released");
+        assertThat(mayEnd.hasQueuedThreads()).isTrue();
     }
 
     @Test
     void pausesThatDeposeAPreferredLeaderAreMeasuredExplainedAndDelayItsReturn() throws Exception {
         List<String> pausedThreads = new CopyOnWriteArrayList<>();
         try (CapturedLog log = new CapturedLog(ElectionDriver.class, "LOG")) {
-            start(3, builder -> builder.preemption(Preemption.afterStable(Duration.ofMillis(600)))
+            start(3, builder -> builder.preemption(Preemption.afterStable(Duration.ofMillis(700)))
                     .metrics(new ElectionMetrics() {
                         @Override
                         public void paused(long nanos) {

@@ -93,7 +93,7 @@ class WaitingWorkersIT {
 
     /** The leader loses its lease in a pause, and its task then takes 1 s to stop. The timeout would pass in 5 s. */
     @Test
-    void successorFollowsTheTaskOfALostLeaseAndNotTheTimeout() {
+    void successorWaitsNeitherForTheTaskNorForATimeoutAboveTheLease() {
         List<String> events = new ArrayList<>();
         FaultScenario scenario = THREE.faults(FaultKind.CLOCK_DRIFT)
                 .safety("leased")
@@ -110,7 +110,7 @@ class WaitingWorkersIT {
                     });
                 }))
                 .run();
-        assertThat(events).startsWith("began", "stopped", "began", "a second later");
+        assertThat(events).startsWith("began", "began", "stopped", "a second later");
     }
 
     @ParameterizedTest

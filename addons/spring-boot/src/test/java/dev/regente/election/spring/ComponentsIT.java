@@ -167,7 +167,7 @@ class ComponentsIT {
     }
 
     @Test
-    void successorFollowsTheStopAfterALostLeaseAndNotTheTimeout(@TempDir Path data) throws Exception {
+    void anotherInstanceStartsAfterALostLeaseAlthoughTheStopHangs(@TempDir Path data) throws Exception {
         String peers = LoopbackPorts.peers(2);
         for (String id : List.of("1", "2")) {
             // A pause of the machine may end the lease before the test does.
@@ -180,7 +180,8 @@ class ComponentsIT {
                     "regente.node=" + id,
                     "regente.data=" + data.resolve(id),
                     "regente.bind=" + peers.replaceAll(".*" + id + "=([^,]*).*", "$1"),
-                    "regente.timeout=1m",
+                    "regente.stop-timeout=1s",
+                    "regente.timeout=1h",
                     "regente.lease=2s");
         }
         String leader = awaitStartedInstance();
@@ -188,10 +189,9 @@ class ComponentsIT {
         ACTIONS.put("renewal " + leader, () -> stopping.await(10, TimeUnit.MINUTES));
         expect("stop " + leader);
         stopping.countDown();
-        assertThat(events.poll(500, TimeUnit.MILLISECONDS)).isNull();
 
+        expect(leader.equals("1") ? "start 2" : "start 1");
         release.countDown();
-        expect("released", leader.equals("1") ? "start 2" : "start 1");
     }
 
     /** Skips the leaderships that were lost before their component had started. */
@@ -201,24 +201,16 @@ class ComponentsIT {
         return event.startsWith("start ") ? event.substring("start ".length()) : awaitStartedInstance();
     }
 
-    /** Lets a test block the leader's event loop, and reports why a leader is suspected. */
+    /** Lets a test block the leader's event loop. */
     static class PausableLoop {
         @Bean
         ElectionCustomizer pausable(@Value("${instance}") String instance) {
-            BlockingQueue<String> calls = events;
             return builder -> builder.metrics(new ElectionMetrics() {
                 @Override
                 public void leadExtended(long slackNanos) {
                     await(() -> ACTIONS.getOrDefault("renewal " + instance, () -> true)
                                     .call()
                             != null);
-                }
-
-                @Override
-                public void electionBegan(String cause) {
-                    if (cause.equals("released") || cause.equals("silent")) {
-                        calls.add(cause);
-                    }
                 }
             });
         }

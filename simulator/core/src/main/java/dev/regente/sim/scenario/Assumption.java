@@ -58,8 +58,8 @@ public enum Assumption {
     /**
      * Clocks run within the bound on drift that the cluster is configured with.
      *
-     * <p>No clock may jump or stand still. The library tolerates twice {@code clocks.drift}, and at least 1 %. Other
-     * algorithms tolerate no {@code drift-clock}.
+     * <p>No clock may jump or stand still. The library tolerates {@code cluster.max-clock-drift}, and at least twice
+     * {@code clocks.drift}. Other algorithms tolerate no {@code drift-clock}.
      */
     CLOCK_BOUND,
     /** No process is started with the id of another node by mistake. */
