@@ -9,6 +9,7 @@ import dev.regente.sales.table.ImportAnswers;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,11 +40,14 @@ class ReleasedIdsTest {
     @MethodSource("released")
     void idsAreThoseOfReleaseWhateverTheAnswers(Export export) throws Exception {
         List<String> released = List.of(export.expected().split(" ", -1));
-        List<String> answers =
-                new ArrayList<>(Upload.check(export.bytes(), List.of()).offeredAnswers());
-        answers.add("each-line");
-
-        assertThat(ids(export, List.of(ImportAnswers.GUESS))).isEqualTo(released);
+        List<String> answers = new ArrayList<>(upload(export, List.of()).offeredAnswers());
+        // A file with two currencies needs an answer that leaves one out.
+        if (export.text().contains("ARS")) {
+            assertThat(answers).isNotEmpty();
+        } else {
+            answers.add("each-line");
+            assertThat(ids(export, List.of(ImportAnswers.GUESS))).isEqualTo(released);
+        }
         for (String answer : answers) {
             assertThat(ids(export, List.of(answer, ImportAnswers.GUESS)))
                     .as(answer)
@@ -53,8 +58,19 @@ class ReleasedIdsTest {
         }
     }
 
+    /** Checks a file for a shop that has its currency. */
+    private static Upload upload(Export export, List<String> answers) throws Exception {
+        String currency = Stream.of("USD", "EUR")
+                .filter(export.text()::contains)
+                .findFirst()
+                .orElse("BRL");
+        return Upload.check(
+                export.bytes(),
+                Upload.HINTS.withAnswers(Upload.TODAY.withAdded(answers)).withCurrency(Currency.getInstance(currency)));
+    }
+
     private static List<String> ids(Export export, List<String> answers) throws Exception {
-        Upload upload = Upload.check(export.bytes(), answers);
+        Upload upload = upload(export, answers);
         List<String> ids = new ArrayList<>(List.of("import:" + upload.file().importId()));
         upload.rows().forEach(row -> ids.add(row.line() + ":" + row.id()));
         return ids;
