@@ -46,12 +46,12 @@ class Row:
 
 NODE = "node --events json"
 ROWS = [
-    Row("Kubernetes", "kubernetes", 15, NODE, (9, 11, 12, 13), (3, 3.7, 4.5, 6)),
-    Row("Kubernetes, `run`", "kubernetes", 15, "run", (7, 9, 10, 11), (3, 3.7, 4.5, 6)),
+    Row("Kubernetes", "kubernetes", 15, NODE, (7, 9, 10, 11), (3, 3.7, 4.5, 6)),
+    Row("Kubernetes, `run`", "kubernetes", 15, "run", (5, 7, 8, 9), (3, 3.7, 4.5, 6)),
     Row("fabric8", "kubernetes", 15, "", (9, 11, 13, 20), (3, 3.7, 4.5, 6)),
     Row("Kubernetes, `tokens`, 90 s", "kubernetes", 90, NODE + " --safety tokens --lease 90s", (70,), (22,), 2),
-    Row("database", "database", 3, NODE, (0.5, 1, 1.5, 2), (0.2, 0.4, 0.5, 0.7)),
-    Row("database, `run`", "database", 5, "run", (0.2, 0.5, 1, 1.5), (0.2, 0.4, 0.5, 0.7)),
+    Row("database", "database", 3.6, NODE, (0.5, 1, 1.5, 2), (0.2, 0.4, 0.5, 0.7)),
+    Row("database, `run`", "database", 15, "run", (3, 5, 6, 7), (1, 2, 3, 3.7)),
 ]
 
 
