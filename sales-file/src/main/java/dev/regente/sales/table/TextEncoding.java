@@ -34,8 +34,11 @@ record TextEncoding(Charset charset, Optional<ImportQuestion> question) {
     private static final Pattern ACCENTED_WORD = Pattern.compile(
             WORD_PART + "(?!\\xEF\\xBB\\xBF|(?<=\\xEF)\\xBB\\xBF|(?<=\\xEF\\xBB)\\xBF)[\\x80-\\xFF]" + WORD_PART);
 
-    /** An accented letter in UTF-8. In the {@link #LIKELY} encodings these two bytes are no text. */
-    private static final Pattern UTF8_LETTER = Pattern.compile("\\xC3[\\x80-\\x9F\\xA1-\\xBF]");
+    /**
+     * An accented letter in UTF-8. In the {@link #LIKELY} encodings these two bytes are hardly ever text, except at the
+     * end of “MAÇÃ”. There they follow a byte that cannot precede them in UTF-8.
+     */
+    private static final Pattern UTF8_LETTER = Pattern.compile("(?<!\\xC7)\\xC3[\\x80-\\x9F\\xA1-\\xBF]");
 
     private static final int CHUNK = 65_536;
     private static final int OVERLAP = 64;

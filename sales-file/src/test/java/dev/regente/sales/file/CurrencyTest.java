@@ -39,6 +39,8 @@ class CurrencyTest {
             BRL | Importe (PEN);Product/10,00;a             | file-currency
             BRL | Amount (£);Currency/10,00;BRL             | file-currency
             BRL | Valores em €/Amount;Product/10,00;a       | file-currency
+            BRL | Amount;Refunded (USD)/10,00;2,00          | file-currency
+            BRL | Amount;Refunded (BRL)/10,00;2,00          | 1 sales, 8.00
             BRL | Valor (R$);Product/10,00;a                | 1 sales, 10.00
             BRL | Amount ($);Product/$10.00;a               | 1 sales, 10.00
             BRL | Valor real;Product/10,00;Euro 2024        | 1 sales, 10.00

@@ -86,6 +86,16 @@ class TextFileTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"SUCO “MAÇÃ” 1L", "MAÇÃ®"})
+    void punctuationAfterAnAccentIsNotTakenForUtf8(String product) throws IOException {
+        byte[] file = encode(HEADINGS + SALE + product + "\n", "windows-1252");
+
+        assertThat(Upload.check(file, askedChoices(file).get(0).answers()).rows())
+                .map(SaleRow::product)
+                .containsExactly(product);
+    }
+
     @Test
     void markOfAJoinedFileIsNotShownAsAWord() {
         ByteArrayOutputStream joined = new ByteArrayOutputStream();

@@ -82,9 +82,11 @@ public final class AmbiguityDetector {
         orders = new OrderTotalDetector(columns, unknown, decimals);
         closings = new ClosingLineDetector(columns, unknown, meanings);
         payments = new UnpaidOrderDetector(columns, meanings);
-        columns.getColumnIndexes(SaleField.AMOUNT)
-                .forEach(index ->
-                        currency.findOther(columns.header().get(index)).ifPresent(other -> statedCurrency = other));
+        for (SaleField field : List.of(SaleField.REFUNDED, SaleField.AMOUNT)) {
+            for (int index : columns.getColumnIndexes(field)) {
+                currency.findOther(columns.header().get(index)).ifPresent(other -> statedCurrency = other);
+            }
+        }
     }
 
     /** Examines a line above the column headings, which may state the currency, as in "All amounts in USD". */
@@ -94,7 +96,7 @@ public final class AmbiguityDetector {
         }
     }
 
-    /** Returns another currency than the shop's that a title or the heading of the amounts names. */
+    /** Returns another currency than the shop's that a title or the heading of the amounts or refunds names. */
     public Optional<String> findOtherCurrency() {
         return Optional.ofNullable(statedCurrency);
     }
