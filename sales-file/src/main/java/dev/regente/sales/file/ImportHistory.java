@@ -4,8 +4,10 @@ import dev.regente.sales.file.RecordedSales.Import;
 import dev.regente.sales.file.RecordedSales.StoreDays;
 import dev.regente.sales.file.id.SuccessorId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -26,7 +28,7 @@ record ImportHistory(UUID nextId, Optional<UUID> lastVoidedId, boolean isVoided,
         UUID lastVoided = null;
         boolean hasValidImport = false;
         for (int count = 0; count < MAX_IMPORTS; count++) {
-            Import found = recorded.findImport(id).orElse(null);
+            Import found = recorded.findImport(id.toString()).orElse(null);
             if (found == null) {
                 break;
             }
@@ -39,5 +41,28 @@ record ImportHistory(UUID nextId, Optional<UUID> lastVoidedId, boolean isVoided,
             id = SuccessorId.ofImport(id.toString());
         }
         return new ImportHistory(id, Optional.ofNullable(lastVoided), lastVoided != null && !hasValidImport, days);
+    }
+
+    /**
+     * Returns where the imports are that recorded voided sales with these ids, or with their successors. A file in which
+     * the store or the dates were corrected is another file, and only its ids lead to the import that it replaces.
+     */
+    static <E extends Exception> List<StoreDays> findDaysOfReplacedImports(
+            RecordedSales<E> recorded, List<String> saleIds) throws E {
+        Set<String> imports = new HashSet<>();
+        for (String id : saleIds) {
+            for (int generation = 0; generation < MAX_IMPORTS; generation++) {
+                Optional<String> found = recorded.findImportOfVoidedSale(SuccessorId.ofLine(id, generation));
+                if (found.isEmpty()) {
+                    break;
+                }
+                imports.add(found.get());
+            }
+        }
+        List<StoreDays> days = new ArrayList<>();
+        for (String id : imports) {
+            recorded.findImport(id).ifPresent(found -> days.addAll(found.days()));
+        }
+        return days;
     }
 }

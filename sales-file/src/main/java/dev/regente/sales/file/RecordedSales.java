@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -51,7 +50,10 @@ public interface RecordedSales<E extends Exception> {
     boolean hasSale(String id) throws E;
 
     /** Returns the import with this id, or empty if there is none. */
-    Optional<Import> findImport(UUID id) throws E;
+    Optional<Import> findImport(String id) throws E;
+
+    /** Returns the id of the import that recorded a sale, or empty unless the user can see that the sale is voided. */
+    Optional<String> findImportOfVoidedSale(String id) throws E;
 
     /** Passes the sales of a store in a period to {@code each}. */
     void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws E;

@@ -518,13 +518,13 @@ public final class SalesFile {
                 && !digests.all().equals(digests.sales())
                 && recorded.hasSale(SaleIdGenerator.generateId(digests.sales(), firstPosition))) {
             digest = digests.all();
-            return recorded.findImport(importId()).isPresent();
+            return recorded.findImport(importId().toString()).isPresent();
         }
         return false;
     }
 
     private <E extends Exception> boolean isImported(RecordedSales<E> recorded, String name) throws E {
-        if (recorded.findImport(importId()).isPresent()) {
+        if (recorded.findImport(importId().toString()).isPresent()) {
             return true;
         }
         SaleIdGenerator.Digests digests = idGenerator.finishDigests();
@@ -532,7 +532,7 @@ public final class SalesFile {
         // them apart.
         UUID older = UUID.nameUUIDFromBytes(digests.sales().getBytes(StandardCharsets.UTF_8));
         return !digests.all().equals(digests.sales())
-                && recorded.findImport(older)
+                && recorded.findImport(older.toString())
                         .map(RecordedSales.Import::file)
                         .filter(file -> file.isEmpty() || file.equals(name))
                         .isPresent();
@@ -554,6 +554,11 @@ public final class SalesFile {
         if (used != null) {
             throw createIdConflictError(IDS_USED, used);
         }
+    }
+
+    /** Returns the first few ids of the file's id column. */
+    List<String> firstSuppliedIds() {
+        return suppliedIds.firstIds();
     }
 
     /** Returns the columns of the file and their roles (amount, date and so on). */

@@ -20,15 +20,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The sales of one store in memory, into which tests import files with times in UTC. */
 final class ImportedSales implements RecordedSales<RuntimeException> {
     final Map<String, Recorded> sales = new LinkedHashMap<>();
-    private final Map<UUID, List<String>> imports = new HashMap<>();
-    private final Set<UUID> voidedImports = new HashSet<>();
+    private final Map<String, List<String>> imports = new HashMap<>();
+    private final Set<String> voidedImports = new HashSet<>();
 
     /** How many lines with an unrecorded id of their own the last import says that it leaves out. */
     int newIdCount;
@@ -42,7 +41,7 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
     }
 
     @Override
-    public Optional<Import> findImport(UUID id) {
+    public Optional<Import> findImport(String id) {
         return Optional.ofNullable(imports.get(id))
                 .map(ids -> ids.stream()
                         .map(sales::get)
@@ -57,6 +56,15 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
         voidedImports.addAll(imports.keySet());
         sales.replaceAll(
                 (id, sale) -> new Recorded(id, sale.date(), sale.store(), "", sale.amount(), State.VOIDED, Set.of()));
+    }
+
+    @Override
+    public Optional<String> findImportOfVoidedSale(String id) {
+        return imports.keySet().stream()
+                .filter(one -> imports.get(one).contains(id)
+                        && hasSale(id)
+                        && sales.get(id).state() != State.VALID)
+                .findFirst();
     }
 
     @Override
@@ -151,7 +159,7 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
                 this, upload.file(), "file", upload.summary().totalsByStore(), true);
         int before = sales.size();
         newIdCount = finder.similarLines().newIdCount();
-        List<String> own = imports.computeIfAbsent(finder.importId(), id -> new ArrayList<>());
+        List<String> own = imports.computeIfAbsent(finder.importId().toString(), id -> new ArrayList<>());
         for (SaleRow row : upload.rows()) {
             finder.selectSaleToRecord(row, includesSimilar).ifPresent(sent -> {
                 Recorded sale =

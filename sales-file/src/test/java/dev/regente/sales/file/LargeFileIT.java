@@ -15,7 +15,6 @@ import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,7 +93,12 @@ class LargeFileIT {
         }
 
         @Override
-        public Optional<Import> findImport(UUID id) {
+        public Optional<Import> findImport(String id) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<String> findImportOfVoidedSale(String id) {
             return Optional.empty();
         }
 

@@ -95,8 +95,15 @@ class ReleasedIdsTest {
         }
 
         @Override
-        public Optional<Import> findImport(UUID asked) {
-            return asked.equals(id) ? Optional.of(new Import("a.csv", voided, true, List.of())) : Optional.empty();
+        public Optional<Import> findImport(String asked) {
+            return asked.equals(id.toString())
+                    ? Optional.of(new Import("a.csv", voided, true, List.of()))
+                    : Optional.empty();
+        }
+
+        @Override
+        public Optional<String> findImportOfVoidedSale(String sale) {
+            return Optional.of(id.toString()).filter(found -> voided && hasSale(sale));
         }
 
         @Override

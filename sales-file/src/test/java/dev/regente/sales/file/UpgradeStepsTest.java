@@ -51,6 +51,18 @@ class UpgradeStepsTest {
     }
 
     @Test
+    void fileWithIdsIsRecordedAfterEachVoidAndCorrectionOfItsDates() throws IOException {
+        String file = "Date,Amount,id/2026-03-DAY,10.00,first/2026-03-DAY,20.00,second";
+        for (String day : List.of("05", "20", "11")) {
+            servers.voidImports();
+            importFile(file.replace("DAY", day), SHOP);
+            importFile(file.replace("DAY", day), SHOP);
+
+            assertThat(sales()).containsExactly(day + " 10.00", day + " 20.00");
+        }
+    }
+
+    @Test
     void saleThatCameBackStaysAwayOnceItIsVoidedAgain() throws IOException {
         String monday = "Date,Amount/2026-03-02,10.00/2026-03-02,9000.00";
         String week = monday + "/2026-03-03,25.00";

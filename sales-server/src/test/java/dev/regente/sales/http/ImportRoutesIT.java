@@ -242,6 +242,32 @@ class ImportRoutesIT {
     }
 
     @Test
+    void fileWithIdsIsRecordedAfterAVoidAndACorrectionOfItsStore() {
+        String file = "id;loja;data;valor/moved-a;martins-1;2025-07-03;50,00/moved-b;martins-1;2025-07-04;20,00";
+        JsonNode wrong = preview(seller, "", file);
+        record(wrong, seller);
+        String id = wrong.path("import").asText();
+        assertThat(server.get("/api/sales/moved-a", seller).json().has("void")).isFalse();
+        server.post("/api/imports/" + id + "/void", manager, "{\"reason\":\"x\"}");
+
+        String corrected = file.replace("martins-1", "martins-2");
+        JsonNode right = preview(seller, "", corrected);
+        record(right, seller);
+
+        assertThat(server.get("/api/sales/moved-a", seller)
+                        .json()
+                        .at("/void/import")
+                        .asText())
+                .isEqualTo(id);
+        assertThat(right.path("leftTotal").asText()).isEqualTo("70.00");
+        assertThat(server.get("/api/sales?store=martins-2&from=2025-07-03&to=2025-07-04", seller)
+                        .json()
+                        .path("sales"))
+                .hasSize(2);
+        assertThat(preview(seller, "", corrected).path("left").asInt()).isZero();
+    }
+
+    @Test
     void oldPageGetsNoQuestionThatItCannotShow() {
         byte[] text = "loja;data;valor;produto\nmartins-1;2025-09-01;5,00;Pão\n".getBytes(StandardCharsets.ISO_8859_1);
 

@@ -7,7 +7,6 @@ import dev.regente.sales.table.SaleField;
 import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -28,7 +27,7 @@ public record RemoteRecordedSales(SalesClient client, IntConsumer progress) impl
     }
 
     @Override
-    public Optional<Import> findImport(UUID id) throws SalesException {
+    public Optional<Import> findImport(String id) throws SalesException {
         return client.findResource("/api/imports/" + id).map(RemoteRecordedSales::parseImport);
     }
 
@@ -47,6 +46,12 @@ public record RemoteRecordedSales(SalesClient client, IntConsumer progress) impl
                                 LocalDate.parse(store.path("from").asText()),
                                 LocalDate.parse(store.path("to").asText())))
                         .toList());
+    }
+
+    @Override
+    public Optional<String> findImportOfVoidedSale(String id) throws SalesException {
+        return client.findResource("/api/sales/" + id)
+                .map(sale -> sale.at("/void/import").textValue());
     }
 
     @Override

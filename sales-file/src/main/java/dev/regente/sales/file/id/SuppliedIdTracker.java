@@ -18,6 +18,8 @@ public final class SuppliedIdTracker {
      */
     private static final int MAX_RECEIPT_NUMBERS = 20;
 
+    private static final int MAX_FIRST_IDS = 5;
+
     /** Ids of at least this length are assumed to be globally unique, like UUIDs. */
     private static final int UNIQUE_LENGTH = 16;
 
@@ -25,6 +27,7 @@ public final class SuppliedIdTracker {
     private final HashedTextMap lines = new HashedTextMap();
 
     private final List<String> receiptNumbers = new ArrayList<>();
+    private final List<String> firstIds = new ArrayList<>();
     private String repeated;
 
     /** Records that a line has this id. If a line with different text had the same id, the id is noted as repeated. */
@@ -32,6 +35,9 @@ public final class SuppliedIdTracker {
         long own = HashedTextList.hash(line);
         long earlier = lines.putIfAbsent(id, own);
         if (earlier == 0) {
+            if (firstIds.size() < MAX_FIRST_IDS) {
+                firstIds.add(id);
+            }
             if (mayBeReceiptNumber(id) && receiptNumbers.size() < MAX_RECEIPT_NUMBERS) {
                 receiptNumbers.add(id);
             }
@@ -48,6 +54,11 @@ public final class SuppliedIdTracker {
     /** Returns the first ids in the file that look like receipt numbers, at most {@link #MAX_RECEIPT_NUMBERS}. */
     public List<String> receiptNumbers() {
         return receiptNumbers;
+    }
+
+    /** Returns the first few ids in the file. */
+    public List<String> firstIds() {
+        return firstIds;
     }
 
     /** Adds the ids to a list, and frees their memory here. */

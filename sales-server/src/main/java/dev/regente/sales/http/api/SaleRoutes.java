@@ -1,5 +1,6 @@
 package dev.regente.sales.http.api;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.domain.Cents;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Cpf;
@@ -103,7 +104,10 @@ public record SaleRoutes(RouteContext services, SalesGateway api, ServerMetrics 
             Sale sale = view.findSale(exchange.pathParam("id"))
                     .orElseThrow(() -> Problem.of(404, Decision.Reason.UNKNOWN_SALE.code(), "there is no such sale"));
             caller.requireOwnerOrManager(sale.seller(), "see the sales of other sellers");
-            return Reply.ok(ResponseJson.fromSale(sale));
+            ObjectNode answer = ResponseJson.fromSale(sale);
+            view.findImportOfVoidedSale(sale.id())
+                    .ifPresent(id -> answer.withObjectProperty("void").put("import", id));
+            return Reply.ok(answer);
         });
     }
 

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -34,8 +33,8 @@ record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits lim
     }
 
     @Override
-    public Optional<Import> findImport(UUID id) {
-        return view.findImport(id.toString())
+    public Optional<Import> findImport(String id) {
+        return view.findImport(id)
                 .map(found -> caller.isManager() || found.by().equals(caller.cpf())
                         ? new Import(found.file(), found.voided().isPresent(), true, listDays(found.id()))
                         : Import.HIDDEN);
@@ -46,6 +45,13 @@ record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits lim
                 .map(store -> new StoreDays(
                         store.id(), store.period().from(), store.period().to()))
                 .toList();
+    }
+
+    @Override
+    public Optional<String> findImportOfVoidedSale(String id) {
+        return view.findImportOfVoidedSale(id)
+                .filter(found -> caller.isManager()
+                        || view.findSale(id).orElseThrow().seller().equals(caller.cpf()));
     }
 
     @Override
