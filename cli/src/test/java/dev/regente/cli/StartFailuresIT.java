@@ -126,7 +126,9 @@ class StartFailuresIT {
                 options.put("--port", Integer.toString(port));
             } else {
                 options.put("--http", host + ":" + port);
-                options.put("--zone", "UTC");
+                if (server == Server.SALES) {
+                    options.put("--zone", "UTC");
+                }
             }
         }
 
