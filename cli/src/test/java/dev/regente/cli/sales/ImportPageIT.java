@@ -19,7 +19,7 @@ class ImportPageIT extends PagesFixture {
 
     @BeforeAll
     static void startServers() throws Exception {
-        cluster = RealCluster.inThisProcess();
+        cluster = RealCluster.inThisProcess("--zone", "America/Sao_Paulo");
     }
 
     @Test
