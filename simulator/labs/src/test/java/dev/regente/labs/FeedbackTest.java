@@ -72,9 +72,9 @@ class FeedbackTest {
         assertThat(right.warnings(ENGLISH)).isEmpty();
     }
 
-    /** In {@code sim run}, this scenario has 12 messages, because each answer is in time. */
+    /** As in {@code sim run}, this scenario has 12 messages, because each answer is in time. */
     @Test
-    void timeoutStillFiresBeforeAnAnswerAtTheSameInstant(@TempDir Path folder) throws Exception {
+    void answerAtTheInstantOfATimeoutIsInTime(@TempDir Path folder) throws Exception {
         Files.writeString(
                 folder.resolve("lab.yaml"),
                 "{ title: tie, kernel: Ring, tests: [{ name: tie, runs: 1, messages: 12 }] }");
@@ -82,6 +82,6 @@ class FeedbackTest {
                 folder.resolve("scenario.yaml"),
                 "{ until: 20ms, cluster: { starters: [1], heartbeat: off, timeout: 2ms }, network: { latency: 1ms } }");
         assertThat(runTest(Lab.read(LabFiles.find(folder.toString())), 1, compileListRing("", "")))
-                .startsWith("messages: ");
+                .isNull();
     }
 }
