@@ -169,7 +169,11 @@ public final class ElectionControl {
         local.state.pausableWork.add(Objects.requireNonNull(work, "work"));
     }
 
-    /** Sends a request to the election. Returns false if the node does not run. */
+    /**
+     * Sends a request to the election. Returns false if the node has stopped or was closed.
+     *
+     * @throws IllegalStateException before {@link Election#start}
+     */
     public boolean request(ElectionRequest request) {
         // Check the value here, because an exception on the loop would stop the node.
         Objects.requireNonNull(request, "request");

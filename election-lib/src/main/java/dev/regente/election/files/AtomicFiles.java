@@ -3,6 +3,7 @@ package dev.regente.election.files;
 import dev.regente.election.loop.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ public final class AtomicFiles {
     private static final int MAX_TRIES = 100;
     private static final long PAUSE_NANOS = 20_000_000;
 
-    /** Whether each directory supports fsync, judging by the first attempt. */
+    /** Whether an fsync of each directory has ever succeeded. */
     private static final ConcurrentMap<Path, Boolean> FORCEABLE = new ConcurrentHashMap<>();
 
     private AtomicFiles() {}
@@ -137,15 +138,26 @@ public final class AtomicFiles {
     /**
      * Calls fsync on a directory, so that newly created or renamed files survive a power failure. Not every system
      * supports that: Windows cannot open directories (and does not need to), and shared folders of virtual machines
-     * refuse the call. If the first call for a directory fails, fsync is taken to be unsupported, and later calls do
-     * nothing. A failure after an earlier success is a disk failure, and is thrown.
+     * refuse the call. So a failure is only logged, once, until a call for that directory has succeeded. From then on
+     * it is a disk failure, and is thrown.
      */
     public static void makeDurable(Path directory) throws IOException {
-        Boolean forceable = FORCEABLE.get(directory);
-        if (forceable == null) {
-            FORCEABLE.put(directory, tryFsyncDirectory(directory));
-        } else if (forceable) {
+        try {
             fsyncDirectory(directory);
+            FORCEABLE.put(directory, true);
+        } catch (ClosedByInterruptException e) {
+            throw e;
+        } catch (IOException e) {
+            Boolean hasSucceeded = FORCEABLE.putIfAbsent(directory, false);
+            if (hasSucceeded == null && !WINDOWS) {
+                LOG.warn(
+                        "the file system of {} does not support fsync on directories ({}): after a power failure a new file may"
+                                + " be missing",
+                        directory,
+                        e.getMessage());
+            } else if (Boolean.TRUE.equals(hasSucceeded)) {
+                throw e;
+            }
         }
     }
 
@@ -162,22 +174,6 @@ public final class AtomicFiles {
             } catch (IOException e) {
                 LOG.debug("cannot sync the directory {}", above, e);
             }
-        }
-    }
-
-    private static boolean tryFsyncDirectory(Path directory) {
-        try {
-            fsyncDirectory(directory);
-            return true;
-        } catch (IOException e) {
-            if (!WINDOWS) {
-                LOG.warn(
-                        "the file system of {} does not support fsync on directories ({}): after a power failure a new file may"
-                                + " be missing",
-                        directory,
-                        e.getMessage());
-            }
-            return false;
         }
     }
 

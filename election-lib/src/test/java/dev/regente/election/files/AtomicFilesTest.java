@@ -134,4 +134,14 @@ class AtomicFilesTest {
             assertThat(Files.exists(after.resolve("later"))).isFalse();
         }
     }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "no directory there supports it")
+    void passingFailureDoesNotSwitchFsyncOff() throws IOException {
+        Path late = directory.resolve("late");
+        AtomicFiles.makeDurable(late);
+        AtomicFiles.makeDurable(Files.createDirectory(late));
+        Files.delete(late);
+        assertThatThrownBy(() -> AtomicFiles.makeDurable(late)).isInstanceOf(IOException.class);
+    }
 }

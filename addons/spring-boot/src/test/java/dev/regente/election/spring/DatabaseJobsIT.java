@@ -28,6 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -131,8 +134,28 @@ class DatabaseJobsIT {
         await(() -> RUNS.get() > 1);
     }
 
+    @Import({ElectionAutoConfiguration.class, ApplicationAvailabilityBean.class, WithDelay.class})
+    static class WithElectionAndDelay {}
+
     @Test
-    void methodWithoutSlotsStillRunsWithoutTheirTable() throws Exception {
+    void startRefusesMethodWithoutTheTableOfItsLock() throws Exception {
+        List<String> tables = JdbcRegister.of(newSource()).tableDefinitions();
+        sql(tables.get(0));
+        sql(tables.get(1));
+        assertThatThrownBy(() -> start(null, WithElectionAndDelay.class, "regente.create-tables", "false"))
+                .hasStackTraceContaining("could run on two instances at once")
+                .hasStackTraceContaining("create the table regente_slots");
+        assertThat(RUNS).hasValue(0);
+
+        sql(tables.get(2));
+        var context = start(null, WithElectionAndDelay.class, "regente.create-tables", "false");
+        AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
+        AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+        await(() -> RUNS.get() == 1);
+    }
+
+    @Test
+    void methodOfAFakeElectionRunsWithoutTheTableOfItsLock() throws Exception {
         mayEnd.countDown();
         start(FakeElection.leading(), WithDelay.class, "regente.create-tables", "false");
         await(() -> RUNS.get() > 1);

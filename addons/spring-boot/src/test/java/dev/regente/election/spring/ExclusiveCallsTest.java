@@ -13,35 +13,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Tests that no database error disables the run lock permanently. */
+/** Tests that no database error disables the run lock. */
 class ExclusiveCallsTest {
     private final DriverManagerDataSource database = new DriverManagerDataSource(DedicatedConnectionsIT.newDatabase());
     private final List<String> runs = new ArrayList<>();
     private String errorState;
 
-    /** Only an application that has never reached the table runs without the lock, and only while a table or right is missing. */
     @ParameterizedTest
-    @CsvSource({
-        "42501, has run, false",
-        "42501, has followed, false",
-        "42501, has just started, true",
-        "42S02, has run, false",
-        "53300, has run, false",
-        "53300, has just started, false",
-        "08006, has followed, false"
-    })
-    void lockProtectsAgainAfterAnError(String state, String history, boolean runsDuringTheError) throws Exception {
+    @CsvSource({"42501, true", "42501, false", "42S02, true", "42S02, false", "53300, true", "08006, false"})
+    void callNeverRunsWithoutItsLock(String state, boolean hasRun) throws Exception {
         SlotStore store = SlotStore.inDatabase(JdbcCall.intercept(database, call -> {
             if (errorState != null && call.sql().contains("regente_slots")) {
                 throw new SQLException("refused, for the test", errorState);
             }
             return call.proceed();
         }));
-        ExclusiveCallRunner calls = new ExclusiveCallRunner("outbox", JobLock.of("outbox", store), store);
-        if (history.equals("has run")) {
+        ExclusiveCallRunner calls = new ExclusiveCallRunner("outbox", JobLock.of("outbox", store));
+        if (hasRun) {
             calls.runUnderLock(() -> true, () -> {});
-        } else if (history.equals("has followed")) {
-            calls.lookForTableOnce();
         }
 
         errorState = state;
@@ -51,7 +40,6 @@ class ExclusiveCallsTest {
                 .run(() -> true, () -> calls.runUnderLock(() -> true, () -> runs.add("beside another run")));
         calls.runUnderLock(() -> true, () -> runs.add("afterwards"));
 
-        assertThat(runs)
-                .isEqualTo(runsDuringTheError ? List.of("during the error", "afterwards") : List.of("afterwards"));
+        assertThat(runs).containsExactly("afterwards");
     }
 }

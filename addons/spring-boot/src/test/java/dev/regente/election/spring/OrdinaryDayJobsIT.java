@@ -110,7 +110,7 @@ class OrdinaryDayJobsIT {
     @Test
     void callDuringALateRunIsNotMadeAgain() throws Exception {
         SlotStore store = SlotStore.inDatabase(database);
-        ExclusiveCallRunner calls = new ExclusiveCallRunner("outbox", JobLock.of("outbox", store), store);
+        ExclusiveCallRunner calls = new ExclusiveCallRunner("outbox", JobLock.of("outbox", store));
         Runnable call = () -> calls.runUnderLock(() -> true, () -> RUNS.add("second"));
         JobLock.of("outbox", store).run(() -> true, call);
         assertThat(calls.needsRetry()).isTrue();

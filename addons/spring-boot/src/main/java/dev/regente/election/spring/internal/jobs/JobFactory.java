@@ -11,6 +11,7 @@ import dev.regente.election.spring.internal.config.NodeSettings;
 import dev.regente.election.spring.internal.config.SettingException;
 import dev.regente.election.spring.internal.groups.JobGroup;
 import dev.regente.election.spring.internal.groups.JobGroups;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,6 +35,8 @@ import org.springframework.util.StringValueResolver;
  * available.
  */
 public final class JobFactory {
+    /** The prefix of the SQL states for a missing table or a missing privilege. */
+    private static final String NO_ACCESS = "42";
 
     private final Supplier<@Nullable SlotStore> stores;
     private final ConfigurableBeanFactory beans;
@@ -46,6 +49,7 @@ public final class JobFactory {
     private final Map<String, String> owners = new ConcurrentHashMap<>();
 
     private volatile boolean hasCreatedStartupJobs;
+    private volatile boolean hasLookedForLockTable;
     private volatile @Nullable SlotStore sharedStore;
 
     public JobFactory(
@@ -156,14 +160,42 @@ public final class JobFactory {
 
     private void addLock(LeaderOnlyMethod method) {
         SlotStore store = stores.get();
-        if (store != null) {
+        if (store != null && !lacksLockTable(method, store)) {
             String given = properties.resolveStringValue(method.annotation().name());
             JobLock lock = JobLock.of(
                     given == null || given.isEmpty() ? createBeanQualifiedName(method) : shortenToNameLimit(given),
                     store);
             setSilenceLimit(method, lock::silenceLimit);
-            method.setExclusiveCalls(new ExclusiveCallRunner(method.name(), lock, store));
+            method.setExclusiveCalls(new ExclusiveCallRunner(method.name(), lock));
         }
+    }
+
+    /**
+     * Returns whether the database denies the table of the locks to an application that has no other instances. One
+     * that may have others fails to start. After any other error, the method waits for its lock.
+     */
+    private boolean lacksLockTable(LeaderOnlyMethod method, SlotStore store) {
+        if (!method.isScheduled() || hasLookedForLockTable || !(store instanceof JdbcSlots database)) {
+            return false;
+        }
+        try {
+            database.read("regente-table-check");
+        } catch (SQLException e) {
+            if (String.valueOf(e.getSQLState()).startsWith(NO_ACCESS)) {
+                if (findElectionConfig()
+                        .filter(JobFactory::mayHaveOtherInstances)
+                        .isPresent()) {
+                    throw new SettingException(
+                            method.name() + " could run on two instances at once, because the table of its lock cannot"
+                                    + " be used: " + e.getMessage(),
+                            "create the table regente_slots as in docs/reference/sql.md, and let the application read"
+                                    + " and write its rows");
+                }
+                return true;
+            }
+        }
+        hasLookedForLockTable = true;
+        return false;
     }
 
     /**

@@ -213,9 +213,6 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     private void retrySkippedCall(LeaderOnlyMethod method, SpringTasks tasks) {
         ExclusiveCallRunner exclusive = method.exclusiveCalls();
-        if (exclusive != null) {
-            exclusive.lookForTableOnce();
-        }
         LeaderElection election = findGroup(method).election();
         if (election == null || findGroup(method).runningWork().isPaused()) {
             return;
