@@ -117,7 +117,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
             case HAND_OFF_WANTED -> " was asked to transfer leadership to " + node + ".";
             case HAND_OFF_ENDED ->
                 event.reason().equals("done")
-                        ? " transferred leadership to " + node + "."
+                        ? " gave up its leadership, so that " + node + " can take over."
                         : " did not transfer leadership to " + node + " (" + event.reason() + ").";
             case HALTED -> " has left the election: " + event.reason() + ".";
             case EXPLAIN -> ": " + event.explanation().toSentence();

@@ -138,11 +138,13 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Transfers the leadership to another node, for example before maintenance. That node must still win the election.
+     * Transfers the leadership to another node, for example before maintenance. Does not block. The result is
+     * {@linkplain HandOffResult#done done} once this node has heard that the target leads. It waits for that for four
+     * {@linkplain ElectionBuilder#timeout timeouts}, and longer if the lease store is slow. A transfer that is certain to
+     * be refused does not stop the leader's task.
      *
-     * <p>After a successful transfer, the returned future completes on the callback thread, once {@code onRevoked} has
-     * returned. If that takes more than 3 seconds, the future completes on another thread. The future waits for no
-     * callback if the transfer is refused, or if a callback has called this method.
+     * <p>If this node has given up the leadership, the future also waits up to 3 seconds for {@code onRevoked} to return,
+     * unless a callback has called this method.
      *
      * <p>From the {@linkplain ElectionBuilder#whileLeader(LeaderTask) leader's task} or one of its stop hooks, call
      * {@link #stepDown} instead. If they call this method, the successor waits for neither the task nor the hooks,

@@ -51,7 +51,10 @@ public record ElectionEvent(
          * {@link ElectionRequest}.
          */
         HAND_OFF_WANTED,
-        /** A leadership transfer that was requested on this node has ended. */
+        /**
+         * This node has refused a leadership transfer, or has given up its leadership for it. Only {@link
+         * Election#handOff(int)} tells whether the target then takes over.
+         */
         HAND_OFF_ENDED,
         /** This node has left the election until it is restarted. */
         HALTED,

@@ -37,7 +37,7 @@ public sealed interface ElectionRequest {
     }
 
     /**
-     * Transfers the leadership. This request also approves a {@link ElectionEvent.Kind#HAND_OFF_WANTED} event.
+     * Transfers the leadership, without waiting for the successor as {@link Election#handOff(int)} does. This request also approves a {@link ElectionEvent.Kind#HAND_OFF_WANTED} event.
      *
      * @param target the node that is to take over, or null to choose the best follower
      */

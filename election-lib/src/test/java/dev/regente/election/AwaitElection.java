@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import static dev.regente.support.Await.await;
 
+import dev.regente.election.kernel.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,19 @@ public final class AwaitElection {
                                                 other.config().self().toString()))
                                 && other.leadership().leader().equals(known.leader())
                                 && other.leadership().term() == known.term());
+    }
+
+    /** Waits until the leader would accept a transfer to this node, or to any if that is 0. */
+    public static void awaitSuccessor(Election leader, int target) {
+        awaitState(leader, any -> !refusesTransfer(leader, target));
+    }
+
+    static boolean refusesTransfer(Election leader, int target) {
+        ElectionDriver driver = leader.local().requireDriver();
+        return driver.loop()
+                .submit(() -> driver.transfers.refuses(target == 0 ? null : NodeId.of(target)))
+                .join()
+                .orElseThrow();
     }
 
     /** Waits until the explanation of an election contains these words. */

@@ -213,9 +213,10 @@ class ElectionNodeIT {
                 () -> {
                     try {
                         return on(old, moved)
-                                .handOff(target)
-                                .get(5, TimeUnit.MINUTES)
-                                .done();
+                                        .handOff(target)
+                                        .get(5, TimeUnit.MINUTES)
+                                        .done()
+                                || on(target, moved).isLeader();
                     } catch (Exception e) {
                         throw new AssertionError(e);
                     }

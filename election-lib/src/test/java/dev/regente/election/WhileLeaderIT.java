@@ -125,16 +125,26 @@ class WhileLeaderIT {
         } else if (kind == Kind.SINGLE) {
             start(id, node(id, peers).preemption(preemption).whileLeader(createTask(id), NO_LIMIT));
         } else {
-            JdbcDataSource database = new JdbcDataSource();
-            database.setURL("jdbc:h2:mem:" + directory.getFileName() + ";DB_CLOSE_DELAY=-1");
-            start(
-                    id,
-                    Election.builder("work")
-                            .register(JdbcRegister.of(database))
-                            .bind("127.0.0.1:0")
-                            .lease(LEASE)
-                            .whileLeader(createTask(id), NO_LIMIT));
+            start(id, nodeOfDatabase().whileLeader(createTask(id), NO_LIMIT));
         }
+    }
+
+    /** Starts a leader with these settings, and a follower without a task to which it may transfer the leadership. */
+    private Election startWithFollower(UnaryOperator<ElectionBuilder> more) throws Exception {
+        Election leader = start(1, more.apply(nodeOfDatabase()));
+        await(leader::isLeader);
+        start(2, nodeOfDatabase());
+        AwaitElection.awaitSuccessor(leader, 2);
+        return leader;
+    }
+
+    private ElectionBuilder nodeOfDatabase() {
+        JdbcDataSource database = new JdbcDataSource();
+        database.setURL("jdbc:h2:mem:" + directory.getFileName() + ";DB_CLOSE_DELAY=-1");
+        return Election.builder("work")
+                .register(JdbcRegister.of(database))
+                .bind("127.0.0.1:0")
+                .lease(LEASE);
     }
 
     private int awaitWorker() {
@@ -185,6 +195,7 @@ class WhileLeaderIT {
         int first = awaitWorkerOfSettledCluster();
         Election leader = nodes.get(first);
         awaitRenewal(leader);
+        AwaitElection.awaitSuccessor(leader, 0);
         CompletableFuture<?> call =
                 switch (ending) {
                     case CLOSE -> CompletableFuture.runAsync(leader::close, task -> new Thread(task).start());
@@ -209,7 +220,8 @@ class WhileLeaderIT {
     @Test
     void atTheLimitATransferIsRefusedAndAShutdownProceeds() throws Exception {
         List<ElectionEvent> refusals = new CopyOnWriteArrayList<>();
-        Election node = startAlone(it -> it.listener(refusals::add).whileLeader(createTask(1), Duration.ofMillis(100)));
+        Election node =
+                startWithFollower(it -> it.listener(refusals::add).whileLeader(createTask(1), Duration.ofMillis(100)));
         awaitWorker();
         assertThat(node.handOff(0).join().reason()).isEqualTo("the-task-has-not-returned");
         await(() -> work.size() == 2);
@@ -221,6 +233,7 @@ class WhileLeaderIT {
         await(() -> work.size() == 4, () -> work);
         assertThat(work).containsExactly("1 begins", "1 is interrupted", "1 returns", "1 begins");
 
+        nodes.get(2).close();
         node.stop();
         assertThat(node.isLeader()).isFalse();
         assertThat(work).doesNotContain("1 returns too late");
@@ -248,6 +261,7 @@ class WhileLeaderIT {
         int first = awaitWorkerOfSettledCluster();
         Election leader = nodes.get(first);
         Election target = nodes.get(first % 3 + 1);
+        AwaitElection.awaitSuccessor(leader, 0);
         assertThat(leader.handOff(0).join().done()).isFalse();
         ElectionDriver driver = leader.local().requireDriver();
         var request = new ElectionNotice.HandOffWanted(
@@ -311,7 +325,7 @@ class WhileLeaderIT {
         });
 
         mayReturn.release(1000);
-        await(() -> next.handOff(transfer.target().number()).join().done());
+        await(() -> next.handOff(transfer.target().number()).join().done() || old.isLeader());
     }
 
     /** Ends the leadership of a single node, and lets it win as if its kernel had not yet learned of the old task. */
@@ -389,7 +403,7 @@ class WhileLeaderIT {
     void hookEndsASocketReadAndTheTaskStartsAgainAfterARefusedRequest() throws Exception {
         List<String> trace = new CopyOnWriteArrayList<>();
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            Election node = startAlone(it -> it.trace(trace::add)
+            Election node = startWithFollower(it -> it.trace(trace::add)
                     .whileLeader(
                             lead -> {
                                 try (Socket socket = new Socket(silent.getInetAddress(), silent.getLocalPort())) {
@@ -523,6 +537,20 @@ class WhileLeaderIT {
         awaitRenewal(node);
         assertThat(began).hasSize(3);
         assertThat(reasons).containsExactly(RevokeReason.STEPPED_DOWN, RevokeReason.STEPPED_DOWN);
+    }
+
+    @Test
+    void transferFromTheTaskDoesNotWaitForIt() throws Exception {
+        startWithFollower(it -> it.whileLeader(
+                lead -> {
+                    mayReturn.acquire();
+                    work.add(nodes.get(1).handOff(2).join().reason());
+                },
+                NO_LIMIT));
+        mayReturn.release();
+        await(() -> !work.isEmpty());
+        assertThat(nodes.get(1).isLeader()).isFalse();
+        assertThat(work.get(0)).isIn("handed-off", "the-target-did-not-take-over");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.regente.election.eligibility;
 
+import dev.regente.election.kernel.Explanation;
 import dev.regente.election.protocol.ElectionAsk;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class EligibilityCombiner {
     private ElectionAsk.Eligible requested = new ElectionAsk.Eligible(true, "");
     private boolean hasLeftOverTask;
     private boolean isLeaving;
+    private boolean hasStoreOutage;
 
     /**
      * Creates an instance that has no objections yet.
@@ -70,6 +72,18 @@ public final class EligibilityCombiner {
         }
     }
 
+    /** Sets whether this node cannot use its lease store, and so could not take the lease. */
+    public void setStoreOutage(boolean isOut) {
+        if (isOut != hasStoreOutage) {
+            hasStoreOutage = isOut;
+            election.accept(combineObjections());
+        }
+    }
+
+    public boolean hasStoreOutage() {
+        return hasStoreOutage;
+    }
+
     /** Records that this node is about to leave the election. The combiner of a later start does not inherit this. */
     public void setLeaving() {
         isLeaving = true;
@@ -103,6 +117,9 @@ public final class EligibilityCombiner {
     }
 
     private ElectionAsk.Eligible combineObjections() {
+        if (hasStoreOutage) {
+            return new ElectionAsk.Eligible(false, Explanation.STORE_OUTAGE);
+        }
         List<String> reasons = new ArrayList<>();
         if (isLeaving) {
             reasons.add("it is shutting down, and waits for a running job");

@@ -67,6 +67,11 @@ public record Explanation(String key, List<Detail> details) {
      * names the leader.
      */
     public static final String HEARSAY = "hearsay";
+    /**
+     * The name of a detail of a node whose lease store has failed for a whole lease. The detail describes the failure.
+     * The node is no candidate, and is not ready.
+     */
+    public static final String STORE_OUTAGE = "storeOutage";
     /** The name of a detail that lists the voters that ignore this one, because they know another data directory of it. */
     public static final String IGNORED_BY = "ignoredBy";
 

@@ -33,7 +33,7 @@ public final class Health {
 
     /**
      * Checks readiness. Returns empty if this node is ready. Otherwise returns a sentence with the reason: the node
-     * cannot vote, knows no leader or is not live, or a callback of the application is stuck. A voter of a single election
+     * cannot vote or use its lease store, knows no leader or is not live, or a callback of the application is stuck. A voter of a single election
      * is also not ready while it knows the leader only by {@linkplain Explanation#HEARSAY hearsay}. A named election that only
      * {@linkplain Explanation#NOT_OPEN_ON waits for other nodes to open it} needs neither a vote nor a leader, so that a
      * rolling deployment can add and remove elections.
@@ -52,6 +52,7 @@ public final class Health {
         if (NOT_ALIVE.contains(state.key())
                 || (!knowsLeader && state.key().equals(Explanation.NO_LEADER))
                 || state.detail(Explanation.NON_VOTING).isPresent()
+                || state.detail(Explanation.STORE_OUTAGE).isPresent()
                 || state.detail(Explanation.EARLIER_LEASE_MILLIS).isPresent()
                 || (state.detail(Explanation.HEARSAY).isPresent() && name.isEmpty())
                 || state.detail("callbackStuck").isPresent()) {

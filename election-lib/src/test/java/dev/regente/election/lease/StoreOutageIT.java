@@ -40,7 +40,8 @@ class StoreOutageIT {
                 releaseUnwrittenTerm(
                         first,
                         second,
-                        () -> awaitState(first, node -> node.handOff().join().done()));
+                        () -> awaitState(
+                                first, node -> node.handOff().join().reason().equals("the-target-did-not-take-over")));
 
                 ofFirst.isOn = false;
                 awaitState(first, Election::isLeader);

@@ -92,7 +92,8 @@ class InvoicesApplicationTest {
         // of two voters, none can lead alone: the lead is handed off while both run, once the other application is
         // ready
         await().atMost(Duration.ofMinutes(5))
-                .until(() -> leader.getBean(Election.class).handOff().get().done());
+                .until(() -> leader.getBean(Election.class).handOff().get().done()
+                        || follower.getBean(Election.class).isLeader());
         long token = next(LeadershipEvent.Elected.class).lead().token();
         assertThat(token).isGreaterThan(leadership.term());
         assertThat(follower.getBean(Election.class).isLeader()).isTrue();

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Drives the library's runner and gate on a clock of its own. It plays the kernel, and its monitor is the event loop. */
-public final class RealTaskHost implements TaskHost, PausableWork, AutoCloseable {
+public final class RealTaskHost implements TaskHost, PausableWork, TransferCall.Rules, AutoCloseable {
     private static final NodeId FOLLOWER = NodeId.of(2);
     private static final NodeId STRANGER = NodeId.of(9);
     private static final ElectionConfig CONFIG = Election.builder("work")
@@ -40,7 +40,7 @@ public final class RealTaskHost implements TaskHost, PausableWork, AutoCloseable
     private final Callbacks callbacks = new Callbacks();
     private final ElectionState state =
             new ElectionState("", callbacks, (lead, pause, failed) -> stepDown(lead), () -> {});
-    private final WorkGate gate = new WorkGate(state, CONFIG, this::submit, this::decide);
+    private final WorkGate gate = new WorkGate(state, CONFIG, this::submit, this::decide, this);
     private Runnable onTransfer;
     private Runnable onStepDown;
     private volatile Thread worker;
@@ -179,6 +179,21 @@ public final class RealTaskHost implements TaskHost, PausableWork, AutoCloseable
 
     private synchronized <T> CompletableFuture<Optional<T>> submit(Supplier<T> task) {
         return CompletableFuture.completedFuture(Optional.of(task.get()));
+    }
+
+    @Override
+    public boolean refuses(NodeId target) {
+        return false;
+    }
+
+    @Override
+    public Duration successorLimit() {
+        return Duration.ZERO;
+    }
+
+    @Override
+    public HandOffResult decide(NodeId target) {
+        return state.handOff(target, () -> decide(new ElectionAsk.HandOff(target)));
     }
 
     private void decide(Ask ask) {

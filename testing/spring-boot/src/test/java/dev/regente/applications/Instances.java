@@ -116,7 +116,7 @@ final class Instances implements AutoCloseable {
         await("a transfer", () -> from.getBean(LeadershipTransfer.class)
                 .handOff(target)
                 .get()
-                .done());
+                .done() || leads(to));
         await("the successor leads", () -> leads(to));
     }
 

@@ -124,7 +124,7 @@ class WholeApplicationIT {
             awaitRun(a, "rare", "a");
             assertThat(post(b, "election/rare/skip?slot=2026-03-01T10:00:00Z")).contains("can be skipped");
 
-            await("a transfer", () -> post(a, "election").contains("\"done\":true"));
+            await("a transfer", () -> post(a, "election").matches("(?s).*(\"done\":true|did-not-take-over).*"));
             checkLeader(instances, "b", b, a);
 
             JdbcTemplate database = a.getBean(JdbcTemplate.class);

@@ -82,7 +82,7 @@ class LeaseElectionIT {
         // a node whose event loop is a second late is not live at that moment
         await(() -> Health.whyNotLive(second).isEmpty());
 
-        await(() -> first.handOff(2).get().done());
+        await(() -> first.handOff(2).get().done() || !first.isLeader());
         assertThat(leads.take().token()).isEqualTo(2);
         assertThat(second.isLeader()).isTrue();
         assertThat(server().runKubectl("get", "lease", cluster, "-o", "jsonpath={.spec}"))

@@ -286,18 +286,18 @@ class ComponentsIT {
         var second = startConsumer("b", "5m");
         second.getBean(Election.class).awaitLeader(Duration.ofMinutes(5));
         hang("stop a");
-        var transfer = CompletableFuture.supplyAsync(
-                () -> first.getBean(LeadershipTransfer.class).handOff().join(), task -> new Thread(task).start());
+        // The follower may not be ready yet.
+        var transfer = CompletableFuture.runAsync(
+                () -> await(() ->
+                        first.getBean(LeadershipTransfer.class).handOff().join().done()
+                                || second.getBean(Election.class).isLeader()),
+                task -> new Thread(task).start());
         expect("stop a");
         assertThat(events.poll(1500, TimeUnit.MILLISECONDS)).isNull();
         assertThat(first.getBean(Election.class).isLeader()).isTrue();
         release.countDown();
         transfer.get();
-        // the follower may not be ready yet
-        await(() -> {
-            first.getBean(LeadershipTransfer.class).handOff().get();
-            return second.getBean(Consumer.class).isRunning();
-        });
+        await(second.getBean(Consumer.class)::isRunning);
     }
 
     @Test
@@ -320,12 +320,15 @@ class ComponentsIT {
         hang("stop a");
         var context = startConsumer("a", "1s");
         await(context.getBean(Consumer.class)::isRunning);
-        // on a busy machine a transfer may give up before the stop has begun
+        startConsumer("b", "1s");
+        // The follower may not be ready yet, and on a busy machine a transfer may give up before the stop has begun.
         await(() -> {
             HandOffResult result =
                     context.getBean(LeadershipTransfer.class).handOff().get();
             assertThat(result.done()).isFalse();
-            assertThat(result.reason()).contains("is still running", "Consumer");
+            if (!result.reason().equals("nobody-to-hand-over-to")) {
+                assertThat(result.reason()).contains("is still running", "Consumer");
+            }
             return events.contains("stop a");
         });
         await(() -> context.getBean(LeaderOnlyComponents.class).whyStuck().isPresent());

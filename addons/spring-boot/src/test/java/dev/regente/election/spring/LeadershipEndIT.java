@@ -219,13 +219,16 @@ class LeadershipEndIT {
         var call = inBackground(() -> {
             switch (cause) {
                 case CLOSE -> close.run();
-                case TRANSFER -> await(() -> first.handOff(0).join().done());
+                case TRANSFER -> await(() -> first.handOff(0).join().done() || !lead.isValid());
                 case REMOVAL -> first.members().remove(1, line -> {});
                 case PREEMPTION -> {}
                 case ELIGIBILITY -> isHealthy = false;
                 case LOST_LEASE -> first.control().isolate(true);
                 case BLOCKED_EVENT_LOOP -> blocksLoop = true;
-                case REFUSED_TRANSFER -> first.control().request(new ElectionRequest.HandOff(null));
+                // Until a follower is ready, the refusal stops no work.
+                case REFUSED_TRANSFER ->
+                    await(() ->
+                            events.contains("stops") || !first.control().request(new ElectionRequest.HandOff(null)));
             }
         });
         await(() -> events.contains("stops"), () -> events);
@@ -259,7 +262,7 @@ class LeadershipEndIT {
             assertThat(events).containsOnly("begins", "stops", "successor", "ends too late");
         } else {
             await(() -> events.contains("successor"), () -> events);
-            // The work runs once more if the followers were not ready for the transfer.
+            // The work runs once more if the target was lost while the work stopped.
             assertThat(String.join(" ", events)).matches("(begins stops ends )+(successor ?)+");
         }
     }

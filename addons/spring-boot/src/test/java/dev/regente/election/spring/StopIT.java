@@ -2,10 +2,15 @@ package dev.regente.election.spring;
 
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.timeout;
+import static org.mockito.Mockito.verify;
 
 import dev.regente.election.Election;
 import dev.regente.election.HandOffResult;
+import dev.regente.election.JdbcRegister;
 import dev.regente.election.Lead;
+import dev.regente.election.PausableWork;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.internal.node.ElectionLifecycle;
 import dev.regente.election.testing.FakeElection;
@@ -13,11 +18,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.SmartLifecycle;
@@ -137,23 +145,35 @@ class StopIT {
         work.get();
     }
 
-    /** An election of the application's own, which runs before the starter sees it. */
-    private static Election startAlone() throws Exception {
-        Election election = Election.builder("own")
-                .node(1)
-                .peers("1=127.0.0.1:0")
-                .volatileData()
+    /** An election of the application's own, which runs before the starter sees it. The first of a cluster leads. */
+    private static Election startNode(String cluster) throws Exception {
+        JdbcDataSource database = new JdbcDataSource();
+        database.setURL("jdbc:h2:mem:" + cluster + ";DB_CLOSE_DELAY=-1");
+        Election election = Election.builder(cluster)
+                .register(JdbcRegister.of(database))
+                .bind("127.0.0.1:0")
                 .lease(Duration.ofMinutes(2))
                 .withoutWarmUp()
                 .build()
                 .start();
-        await(election::isLeader);
+        await(() -> election.leadership().leader().isPresent());
         return election;
+    }
+
+    /** Repeats a transfer until the leader knows its follower. */
+    private static HandOffResult transferOnceConnected(Callable<HandOffResult> transfer) {
+        AtomicReference<HandOffResult> result = new AtomicReference<>();
+        await(() -> {
+            result.set(transfer.call());
+            return !result.get().reason().equals("nobody-to-hand-over-to");
+        });
+        return result.get();
     }
 
     @Test
     void handOverWaitsForWorkAndLetsNoneBegin() throws Exception {
-        try (Election election = startAlone();
+        try (Election election = startNode("waits");
+                Election follower = startNode("waits");
                 var context = TestContext.start(election, Beans.class, "regente.stop-timeout", "5m")) {
             Payroll payroll = context.getBean(Payroll.class);
             Future<?> work = threads.submit(() -> {
@@ -161,23 +181,33 @@ class StopIT {
                 return null;
             });
             payroll.begun().await();
-            Future<?> transfer = election.handOff(0).thenAccept(result -> EVENTS.add(result.reason()));
+            PausableWork later = mock(PausableWork.class);
+            election.control().waitFor(later);
+            Future<?> transfer = threads.submit(() -> await(() -> {
+                String reason = election.handOff().join().reason();
+                return EVENTS.contains("paid") && EVENTS.add(reason);
+            }));
+            verify(later, timeout(300_000)).pause();
             payroll.report();
+            follower.stop();
+            await(() -> !election.explain().detail("n2").orElse("").equals("connected"), election::explain);
             payroll.mayEnd().countDown();
             work.get();
             transfer.get();
             payroll.report();
             assertThat(EVENTS).containsExactly("paid", "nobody-to-hand-over-to", "reported");
 
-            payroll.end(() -> assertThat(election.handOff(0).join().reason())
-                    .as("a job does not wait for itself")
-                    .isEqualTo("nobody-to-hand-over-to"));
+            follower.start();
+            payroll.end(() -> transferOnceConnected(() -> election.handOff().join()));
+            assertThat(EVENTS).as("a job does not wait for itself").endsWith("ended");
+            await(follower::isLeader);
         }
     }
 
     @Test
     void handOverIsRefusedWhileWorkDoesNotEnd() throws Exception {
-        try (Election election = startAlone();
+        try (Election election = startNode("refused");
+                Election follower = startNode("refused");
                 var context = TestContext.start(election, Beans.class, "regente.stop-timeout", "10ms")) {
             Payroll payroll = context.getBean(Payroll.class);
             Future<?> work = threads.submit(() -> {
@@ -185,9 +215,9 @@ class StopIT {
                 return null;
             });
             payroll.begun().await();
-            HandOffResult result =
-                    context.getBean(LeadershipTransfer.class).handOff(0).get();
-            assertThat(result.done()).isFalse();
+            HandOffResult result = transferOnceConnected(
+                    () -> context.getBean(LeadershipTransfer.class).handOff(0).get());
+            assertThat(result.done() || follower.isLeader()).isFalse();
             assertThat(result.reason()).contains("[Payroll.pay]");
             payroll.report();
             payroll.mayEnd().countDown();

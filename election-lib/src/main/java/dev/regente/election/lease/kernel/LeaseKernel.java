@@ -29,6 +29,7 @@ import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.protocol.Stagger;
+import dev.regente.election.protocol.TransferCheck;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -45,7 +46,7 @@ import java.util.function.Function;
  * other candidates are the nodes that have connected to this node. They receive the leader's heartbeats, and so detect
  * its failure within milliseconds. A node that receives no heartbeats polls the row instead.
  */
-public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
+public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage>, TransferCheck {
     /** The id under which a server's kernels send messages to the lease store. No candidate has it. */
     public static final NodeId STORE = NodeId.of(Integer.MAX_VALUE);
 
@@ -144,6 +145,12 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
 
     /** Explains which node leads, or why none does, as this node sees it. */
     public Explanation explainState(long nowNanos) {
+        Explanation state = explainRole(nowNanos);
+        String why = roles.whyIneligible();
+        return why == null || lead.holdsToken() ? state : state.with("mayNotLead", why);
+    }
+
+    private Explanation explainRole(long nowNanos) {
         RegisterRow row = access.row();
         if (lead.holdsToken()) {
             long remaining = LocalNode.toMillis(lead.endNanos() - nowNanos);
@@ -166,7 +173,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
                     "holder",
                     "unknown: the record is new or another program has changed it, and its last holder may still lead");
         }
-        return roles.whyIneligible() == null ? why : why.with("mayNotLead", roles.whyIneligible());
+        return why;
     }
 
     // ------------------------------------------------------------------ events
@@ -310,20 +317,27 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
      */
     private void transferLeadership(NodeId requested) {
         NodeId target = requested != null ? requested : findBestFollower();
-        String why = null;
-        if (!lead.holdsToken()) {
-            why = "does-not-lead";
-        } else if (target == null) {
-            why = "nobody-to-hand-over-to";
-        } else if (!node.connectedPeers().contains(target) || !node.roster().contains(target)) {
-            why = "not-heard-lately";
-        } else if (ineligible.contains(target)) {
-            why = "says-that-it-cannot-lead";
-        }
+        String why = findRefusalReason(target);
         if (why == null) {
             roles.resign(Reason.HANDED_OFF, target);
         }
         node.publish(new ElectionNotice.HandOffEnded(target, why == null, why == null ? "handed-off" : why));
+    }
+
+    @Override
+    public boolean refusesTransfer(NodeId target, long nowNanos) {
+        return findRefusalReason(target != null ? target : findBestFollower()) != null;
+    }
+
+    private String findRefusalReason(NodeId target) {
+        if (!lead.holdsToken()) {
+            return "does-not-lead";
+        } else if (target == null) {
+            return "nobody-to-hand-over-to";
+        } else if (!node.connectedPeers().contains(target) || !node.roster().contains(target)) {
+            return "not-heard-lately";
+        }
+        return ineligible.contains(target) ? "says-that-it-cannot-lead" : null;
     }
 
     /** Returns the connected candidate of the highest rank that can lead, or null. */

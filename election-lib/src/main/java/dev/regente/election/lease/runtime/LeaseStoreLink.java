@@ -6,6 +6,7 @@ import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshConfig;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -45,6 +46,16 @@ public interface LeaseStoreLink {
     /** Describes how the store is failing, silent, or too slow for the lease; null if it works. Thread-safe. */
     default @Nullable String describeProblem() {
         return null;
+    }
+
+    /** Returns whether the store has failed, or has not answered, for a whole lease. Thread-safe. */
+    default boolean isUnavailable() {
+        return false;
+    }
+
+    /** Returns how long the store takes to answer a request, as last measured; at most a lease. Thread-safe. */
+    default Duration answerTime() {
+        return Duration.ZERO;
     }
 
     /** Describes why a lease expired without being renewed; null if there is no store. Thread-safe. */

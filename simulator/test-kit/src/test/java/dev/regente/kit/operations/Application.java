@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The user of one {@link Election} object. It checks the order of its callbacks and tasks. */
 final class Application implements ElectionMetrics {
@@ -30,10 +31,12 @@ final class Application implements ElectionMetrics {
     private volatile Lead working;
     private volatile Leadership told;
     private volatile boolean isClosed;
+    private volatile int number;
 
     Application(Machine machine, String name, Cluster cluster) {
         this.machine = machine;
         this.name = name;
+        this.number = machine.id;
         this.cluster = cluster;
         this.judge = cluster.judge;
         judge.applications.add(this);
@@ -91,6 +94,16 @@ final class Application implements ElectionMetrics {
         working = null;
     }
 
+    @Override
+    public void elected(long token) {
+        judge.transfers.onElected(name, number, token);
+    }
+
+    @Override
+    public void numberAssigned(int assigned) {
+        number = assigned;
+    }
+
     /** Blocks the event loop if a pause is due, which stands for a pause of the process. */
     @Override
     public void echo(int peer, long nanos) {
@@ -110,18 +123,22 @@ final class Application implements ElectionMetrics {
 
     void handOff() {
         judge.note(this + " hands off");
-        expect(election.handOff());
+        expect(0, election::handOff);
     }
 
     void handOff(Machine target) {
         judge.note(this + " hands off to " + target);
-        expect(election.handOff(target.number()));
+        expect(target.number(), () -> election.handOff(target.number()));
     }
 
-    private void expect(CompletableFuture<HandOffResult> transfer) {
-        judge.expect(transfer.whenComplete((result, failure) -> {
+    private void expect(int target, Supplier<CompletableFuture<HandOffResult>> transfer) {
+        long tokenBefore = election.lead().map(Lead::token).orElse(0L);
+        judge.expect(transfer.get().whenComplete((result, failure) -> {
             if (failure == null) {
                 judge.count("transfers", result.done() ? "done" : result.reason());
+                if (result.done()) {
+                    judge.transfers.checkSuccess(this, target, tokenBefore, result.target());
+                }
             } else {
                 judge.failWith(failure);
             }

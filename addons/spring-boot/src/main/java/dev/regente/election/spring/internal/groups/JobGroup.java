@@ -124,8 +124,8 @@ public final class JobGroup implements PausableWork {
     }
 
     /**
-     * Transfers the leadership, and blocks until the election has answered. If the leader has opened no port, it cannot
-     * contact a successor, so the transfer is refused before any work is stopped.
+     * Transfers the leadership, and blocks until the result is known. If the leader has opened no port, it cannot
+     * contact a successor, and the refusal names the settings.
      *
      * @param target the node number of the next leader, or 0 to let the election choose
      */
