@@ -3,8 +3,10 @@ package dev.regente.cli;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionEvent.Kind;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.observe.EventJson;
+import dev.regente.election.text.InstanceNames;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -36,6 +38,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
     private final boolean hasStore;
     private int self;
     private EventJson json;
+    private Map<NodeId, String> names = Map.of();
     private final PrintStream out;
 
     EventPrinter(int self, boolean json, PrintStream out) {
@@ -55,6 +58,19 @@ final class EventPrinter implements Consumer<ElectionEvent> {
             self = number;
             json = json == null ? null : new EventJson(number);
         }
+    }
+
+    /** Sets the instance names that appear in the text of the next events. */
+    void setNames(Map<NodeId, String> known) {
+        names = known;
+    }
+
+    private String formatNode(NodeId id) {
+        return LogPhrases.formatNode(id) + formatName(id);
+    }
+
+    private String formatName(NodeId id) {
+        return InstanceNames.formatSuffix(names.getOrDefault(id, ""));
     }
 
     @Override
@@ -97,16 +113,16 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     /** Describes an event as the rest of a sentence that begins with the node's name, such as "Node 1". */
     private String describe(ElectionEvent event) {
-        String node = event.node() == null ? "another node" : LogPhrases.formatNode(event.node());
+        String node = event.node() == null ? "another node" : formatNode(event.node());
         String token = event.term() > 0 ? " (token " + event.term() + ")" : "";
         return switch (event.kind()) {
             case STARTED -> " has started.";
             case SUSPECT -> describeSuspicion(node, event.reason());
             case TRUST -> " hears from " + node + " again.";
             case LEADER -> describeLeader(event);
-            case ELECTED -> " is now the leader" + token + ".";
+            case ELECTED -> formatName(NodeId.of(self)) + " is now the leader" + token + ".";
             case REVOKED ->
-                " is no longer the leader" + token + ": "
+                formatName(NodeId.of(self)) + " is no longer the leader" + token + ": "
                         + (hasStore && event.reason().equals("quorum-lost")
                                 ? STORE_IS_LATE
                                 : LogPhrases.describeRevokeReason(event.reason()))
@@ -131,7 +147,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         String term = event.term() > 0 ? " (term " + event.term() + ")" : "";
         return event.node().number() == self
                 ? " announces its leadership" + term + "."
-                : " follows " + LogPhrases.formatNode(event.node()) + term
+                : " follows " + formatNode(event.node()) + term
                         + (event.hearsay() ? ", which it knows only through other nodes." : ".");
     }
 

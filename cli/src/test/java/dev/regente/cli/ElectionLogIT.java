@@ -49,7 +49,7 @@ class ElectionLogIT {
     private static final String LEADER_LOG_LEVEL = "org.slf4j.simpleLogger.log.dev.regente.election.leader";
     private static final Pattern LINE = Pattern.compile("\\b(INFO|WARN|ERROR)\\b.*? - (.*)");
     private static final String CAUSED_BY_LOAD =
-            "INFO Node \\d (is now the leader|is no longer the leader|follows node|has had no leader) .*";
+            "INFO Node \\d( \\[\\S+])? (is now the leader|is no longer the leader|follows node|has had no leader) .*";
 
     @TempDir
     Path directory;
@@ -235,9 +235,9 @@ class ElectionLogIT {
         SQLiteDataSource database = new SQLiteDataSource();
         database.setUrl("jdbc:sqlite:" + directory.resolve("leases.db"));
         startWith(JdbcRegister.of(database));
-        awaitLine("INFO Node 1 is now the leader");
+        awaitLine("INFO Node 1 [orders] is now the leader");
         startWith(JdbcRegister.of(database));
-        awaitLine("INFO Node 2 follows node 1");
+        awaitLine("INFO Node 2 follows node 1 [orders]");
         assertNoWarningUntilClosed();
     }
 
@@ -256,6 +256,7 @@ class ElectionLogIT {
     private void startWith(LeaseStore store) throws ElectionStartException {
         Election node = Election.builder("logs")
                 .register(store)
+                .instanceName("orders")
                 .bind("127.0.0.1:0")
                 .lease(Duration.ofMinutes(10))
                 .withoutWarmUp()
@@ -282,6 +283,7 @@ class ElectionLogIT {
     private Election start(int id, String peers) throws ElectionStartException {
         Election node = Election.builder("logs")
                 .node(id)
+                .instanceName("host-" + id)
                 .peers(peers.replaceFirst(",", "/witness,"))
                 .data(directory.resolve("n" + id))
                 .safety(Safety.LEASED)

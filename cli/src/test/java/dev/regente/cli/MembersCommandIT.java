@@ -15,10 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code regente node members}, {@code add} and {@code remove}, as operators type them. */
 class MembersCommandIT {
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-    private String run(int status, String... args) {
-        bytes.reset();
+    /** Runs a command, checks its exit status, and returns what it has printed. */
+    static String run(int status, String... args) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         PrintStream before = System.out;
         PrintStream errors = System.err;
@@ -26,7 +25,7 @@ class MembersCommandIT {
         System.setErr(out);
         try {
             assertThat(Main.runCommand(args, out, out))
-                    .as(String.join(" ", args))
+                    .as(() -> String.join(" ", args) + ": " + bytes.toString(StandardCharsets.UTF_8))
                     .isEqualTo(status);
         } finally {
             System.setOut(before);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -122,12 +123,29 @@ public final class Election implements LeaderElection, AutoCloseable {
      */
     @Override
     public Optional<Service> leaderService() {
-        return leadership().leader().map(services()::get);
+        return leadership().leader().map(local.collectAdvertisedServices()::get);
     }
 
-    /** Returns the application address that each node has advertised to this one. A node may have stopped since. */
+    /** Returns the advertised application addresses of this node and of the nodes that are connected to it. */
     public Map<NodeId, Service> services() {
-        return local.collectAdvertisedServices();
+        ElectionDriver driver = local.last;
+        Map<NodeId, Service> services = local.collectAdvertisedServices();
+        services.keySet()
+                .removeIf(id -> driver != null
+                        && !id.equals(driver.config.self())
+                        && !driver.loop().isConnected(id));
+        return services;
+    }
+
+    /**
+     * Returns the {@linkplain ElectionBuilder#instanceName names} of this node and of the others that it knows, some of
+     * which may have stopped. Nodes of release 0.14 have none. Does not block.
+     */
+    public Map<NodeId, String> instanceNames() {
+        ElectionDriver driver = local.last;
+        return driver == null
+                ? Map.of(config().self(), config().instanceName())
+                : new TreeMap<>(driver.loop().instanceNames());
     }
 
     // --- giving up the leadership
@@ -305,9 +323,9 @@ public final class Election implements LeaderElection, AutoCloseable {
         return node.requireGeneration().loop.port();
     }
 
-    /** Returns an object that lists and changes the member list of the running cluster. */
+    /** Returns an object that lists and changes the members of the running cluster. */
     public Members members() {
-        return new Members(config(), config().self());
+        return new Members(config(), config().self(), name());
     }
 
     /** Returns the advanced operations that few applications need, such as direct requests and hooks for tests. */

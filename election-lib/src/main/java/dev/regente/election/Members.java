@@ -4,6 +4,8 @@ import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.members.CandidateClient;
+import dev.regente.election.members.ClusterClient;
 import dev.regente.election.members.MemberAnswer;
 import dev.regente.election.members.MemberClient;
 import dev.regente.election.members.MemberRequest;
@@ -14,11 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
- * Lists and changes the members of a running cluster, from any machine that has the cluster's shared key or a
- * certificate. The leader carries out a change in steps, so a caller may stop waiting and repeat the call later. Each
+ * Lists and changes the members of a running cluster, and transfers its leadership, from any machine that has the
+ * cluster's shared key or a certificate. With a lease store, the members are the live instances, and cannot be changed.
+ * The leader carries out a change in steps, so a caller may stop waiting and repeat the call later. Each
  * call may take seconds. Thread-safe.
  *
  * <pre>{@code
@@ -29,11 +33,26 @@ import java.util.function.Consumer;
  * }</pre>
  */
 public final class Members {
-    private final MemberClient client;
+    private final ClusterClient client;
     private final boolean force;
 
-    /** One member of the cluster. {@code state} says in a few words whether it is connected, and whether it leads. */
-    public record Member(int id, Role role, String address, String state) {}
+    /**
+     * One member of the cluster.
+     *
+     * @param address empty if the member has no port
+     * @param state says in a few words whether it is connected, and whether it leads
+     * @param name its {@linkplain ElectionBuilder#instanceName instance name}; empty if it is unknown
+     */
+    public record Member(int id, Role role, String address, String state, String name) {}
+
+    /**
+     * The result of a transfer.
+     *
+     * @param leader the number of the node that leads now
+     * @param name its instance name; empty if it is unknown
+     * @param preferred the number of a preferred leader that will take over again; see {@link Preemption#afterStable}
+     */
+    public record Transfer(int leader, String name, OptionalInt preferred) {}
 
     /**
      * The member list that a node has stored.
@@ -56,12 +75,25 @@ public final class Members {
      * Creates a client for the cluster that {@code config} describes.
      *
      * @param node the node whose credentials are used to authenticate
+     * @param election the name of the election; empty for a node's only one
      */
-    Members(ElectionConfig config, NodeId node) {
-        this(new MemberClient(config.addresses(), new NetworkSettings(config).createAdminTransport(node)), false);
+    Members(ElectionConfig config, NodeId node, String election) {
+        this(createClient(config, node, election.isEmpty() ? Attachment.ELECTION : election), false);
     }
 
-    private Members(MemberClient client, boolean force) {
+    private static ClusterClient createClient(ElectionConfig config, NodeId node, String election) {
+        NetworkSettings network = new NetworkSettings(config);
+        return config.leaseStore() == null
+                ? new MemberClient(config.addresses(), network.createAdminTransport(node))
+                : new CandidateClient(
+                        config.leaseStore(),
+                        config.cluster(),
+                        election,
+                        network.createCredentialSource(),
+                        config.timeout());
+    }
+
+    private Members(ClusterClient client, boolean force) {
         this.client = client;
         this.force = force;
     }
@@ -86,13 +118,41 @@ public final class Members {
                                 .toList()));
     }
 
-    /** Returns the leader's list of members or, if there is no leader, the list of the first member that answers. */
+    /**
+     * Returns the leader's list of members or, if there is no leader, the list of the first member that answers.
+     *
+     * <p>With a lease store, returns the live instances. If one cannot be asked, or has died in the last minute, the
+     * call waits up to 15 seconds for it to renew its entry in the store.
+     */
     public List<Member> list() throws RefusedException, InterruptedException {
         return ((MemberAnswer.Listing) throwIfRefused(client.inspectMembers()))
                 .members().stream()
                         .map(each -> new Member(
-                                each.id().number(), Role.valueOf(each.role().name()), each.address(), each.state()))
+                                each.id().number(),
+                                Role.valueOf(each.role().name()),
+                                each.address(),
+                                each.state(),
+                                each.name()))
                         .toList();
+    }
+
+    /**
+     * Asks the leader for a transfer as by {@link Election#handOff(int)}, and blocks until the successor leads. A target
+     * that leads already counts as success.
+     *
+     * @param target the number or the instance name of a node; empty to let the leader choose
+     * @throws RefusedException if the target is unknown or ambiguous, or has not become the leader
+     * @throws IllegalStateException if the cluster has a lease store, and its leader has no connections, or this client
+     *     lacks their key
+     */
+    public Transfer transfer(String target) throws RefusedException, InterruptedException {
+        MemberAnswer.Transferred done = (MemberAnswer.Transferred) throwIfRefused(client.transfer(target.strip()));
+        return new Transfer(
+                done.leader().number(),
+                done.name(),
+                done.preferred() == null
+                        ? OptionalInt.empty()
+                        : OptionalInt.of(done.preferred().number()));
     }
 
     /**

@@ -19,6 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /** Elections among instances that share only a database: a part of {@code DatabaseContract}. */
 public abstract class ElectionContract {
+    private static final String COUNT_CANDIDATES =
+            "SELECT COUNT(*) FROM regente_candidates WHERE cluster_name = 'orders'";
+
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final List<String> callbacks = new CopyOnWriteArrayList<>();
     private TestDatabase database;
@@ -178,7 +181,7 @@ public abstract class ElectionContract {
         awaitState(
                 next,
                 it -> it.leadership().leader().equals(Optional.of(old.config().self())));
-        assertThat(database.count("SELECT COUNT(*) FROM regente_candidates")).isEqualTo(1);
+        assertThat(database.count(COUNT_CANDIDATES)).isEqualTo(1);
         old.close();
         awaitState(next, Election::isLeader);
     }
@@ -213,7 +216,7 @@ public abstract class ElectionContract {
                 builder().lease(Duration.ofSeconds(1)).build().config(), -77);
         Election next = start(builder().register(quick()));
         awaitState(next, Election::isLeader);
-        await(() -> database.count("SELECT COUNT(*) FROM regente_candidates") == 1);
+        await(() -> database.count(COUNT_CANDIDATES) == 1);
     }
 
     @Test
@@ -228,12 +231,26 @@ public abstract class ElectionContract {
             awaitState(second, it -> it.leadership()
                     .leader()
                     .equals(Optional.of(first.config().self())));
-            assertThat(database.count(
-                            "SELECT COUNT(*) FROM regente_candidates WHERE candidate = 1 AND address IS NULL"))
+            assertThat(database.count(COUNT_CANDIDATES + " AND candidate = 1 AND address IS NULL"))
                     .isEqualTo(1);
             first.close();
             awaitState(second, Election::isLeader);
         }
+    }
+
+    @Test
+    void instancesWithoutPortKnowEachOthersNames() throws Exception {
+        JdbcRegister register = JdbcRegister.of(database.source()).withoutPort();
+        Election first = start(
+                builder().register(register.withInterval(Duration.ofHours(1))).instanceName("first"));
+        awaitState(first, Election::isLeader);
+        String name = "São 東京 '; -- %s";
+        Election second = start(builder().register(register).instanceName(name));
+        awaitState(second, it -> it.explain().toSentence().startsWith("This node follows node 1 [first]"));
+
+        // The first has not read the list since the second has joined.
+        first.stepDown(Duration.ofHours(1));
+        awaitState(first, it -> it.explain().toSentence().startsWith("This node follows node 2 [" + name + "]"));
     }
 
     /** A killed process leaves its row, which the others remove. */
@@ -244,10 +261,10 @@ public abstract class ElectionContract {
         }
         Election living = start(builder().register(quick()));
         assertThat(living.config().self()).hasToString("n4");
-        await(() -> database.count("SELECT COUNT(*) FROM regente_candidates") == 1);
+        await(() -> database.count(COUNT_CANDIDATES) == 1);
         // the tables are emptied by mistake, or restored from an old backup: the candidate comes back
         database.execute("DELETE FROM regente_candidates");
-        await(() -> database.count("SELECT COUNT(*) FROM regente_candidates WHERE candidate = 4") == 1);
+        await(() -> database.count(COUNT_CANDIDATES + " AND candidate = 4") == 1);
     }
 
     @Test

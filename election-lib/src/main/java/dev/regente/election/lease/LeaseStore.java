@@ -4,6 +4,7 @@ import dev.regente.election.tcp.Address;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,6 +123,22 @@ public interface LeaseStore {
          * Removes a candidate, if its entry still has the number, identity and heartbeat count of {@code candidate}.
          */
         void leave(Candidate candidate) throws IOException;
+
+        /**
+         * Returns the names that {@link #storeName} has stored, by the {@linkplain Candidate#identity identity} of their
+         * candidates. By default a store keeps none, and only connected candidates know each other's names.
+         */
+        default Map<Long, String> names() throws IOException {
+            return Map.of();
+        }
+
+        /**
+         * Stores the name by which people know a listed candidate. It replaces the name of any earlier candidate with
+         * that number, and may outlast the candidate.
+         *
+         * @param name at most 64 bytes in UTF-8
+         */
+        default void storeName(Candidate candidate, String name) throws IOException {}
 
         /** Runs several operations, which may share a connection. They are not a transaction. */
         default void batch(Operations operations) throws IOException {

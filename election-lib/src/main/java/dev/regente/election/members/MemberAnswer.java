@@ -2,10 +2,13 @@ package dev.regente.election.members;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.tcp.Mesh;
+import dev.regente.election.text.InstanceNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer of a node to an operator's request to show or change the cluster's member list ({@link MemberRequest}).
@@ -13,6 +16,14 @@ import java.util.Optional;
 public sealed interface MemberAnswer {
     /** A majority has stored the change. */
     record Done() implements MemberAnswer {}
+
+    /**
+     * The leadership has been transferred.
+     *
+     * @param name the instance name of the leader; empty if it is unknown
+     * @param preferred a preferred leader that will take over again; null if none will
+     */
+    record Transferred(NodeId leader, String name, @Nullable NodeId preferred) implements MemberAnswer {}
 
     /** The change is not complete yet; the client must repeat its request. */
     record Wait(String reason) implements MemberAnswer {
@@ -42,6 +53,10 @@ public sealed interface MemberAnswer {
      *     answer comes from the leader
      */
     record Listing(List<ListedMember> members, List<NodeId> behind) implements MemberAnswer {
+        Optional<ListedMember> find(NodeId id) {
+            return members.stream().filter(each -> each.id().equals(id)).findFirst();
+        }
+
         /** Returns the leader that the node knows. */
         Optional<NodeId> findLeader() {
             return members.stream()
@@ -55,8 +70,9 @@ public sealed interface MemberAnswer {
      * One member in a {@link Listing}.
      *
      * @param state a few words for the operator that say whether the member leads and whether it is connected
+     * @param name its instance name; empty if it is unknown
      */
-    record ListedMember(NodeId id, Roster.Role role, String address, String state) {
+    record ListedMember(NodeId id, Roster.Role role, String address, String state, String name) {
         /** The prefix of the leader's state. */
         static final String LEADS = "leads, ";
         /**
@@ -68,6 +84,10 @@ public sealed interface MemberAnswer {
         static final String NO_PART = "answers, but takes no part: ";
         /** The beginning of the state of a node whose data directory other voters ignore. */
         static final String IGNORED = "answers, but is ignored by ";
+
+        String describe() {
+            return LogPhrases.formatNode(id) + InstanceNames.formatSuffix(name);
+        }
 
         /** Returns whether the answering node is connected to this member. */
         boolean isConnected() {

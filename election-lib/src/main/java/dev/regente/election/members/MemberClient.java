@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Rule numbers such as R15 refer to {@code docs/internals/protocol/confirmation.md}.
  */
-public final class MemberClient {
+public final class MemberClient implements ClusterClient {
     /** Part of each advice to give up one of two clusters. */
     public static final String CHECK_DATA =
             "Before you give up a data directory, see \"Which side has the data\" in docs/library/recovery.md";
@@ -131,6 +131,7 @@ public final class MemberClient {
     /**
      * Like {@link #listMembers}, but also asks each connected voter whether others ignore it, which the leader cannot know.
      */
+    @Override
     public MemberAnswer inspectMembers() throws InterruptedException {
         MemberAnswer answer = listMembers();
         if (!(answer instanceof Listing listing)) {
@@ -151,7 +152,7 @@ public final class MemberClient {
         return own.members().stream()
                 .filter(each -> each.id().equals(voter.id()) && each.state().startsWith(ListedMember.IGNORED))
                 .findFirst()
-                .map(each -> new ListedMember(voter.id(), voter.role(), voter.address(), each.state()))
+                .map(each -> new ListedMember(voter.id(), voter.role(), voter.address(), each.state(), voter.name()))
                 .orElse(voter);
     }
 
@@ -178,9 +179,8 @@ public final class MemberClient {
     /**
      * Sends a change request to the leader, and repeats the request until the answer is {@link Done} or {@link
      * Refused}. Returns that answer.
-     *
-     * @param progress receives a description of what the change is waiting for, each time the description changes
      */
+    @Override
     public MemberAnswer change(MemberRequest.Change request, Consumer<String> progress) throws InterruptedException {
         String lastReported = "";
         long reportedNanos = 0;
@@ -214,6 +214,20 @@ public final class MemberClient {
             }
             pause(PAUSE_NANOS);
         }
+    }
+
+    @Override
+    public MemberAnswer transfer(String target) throws InterruptedException {
+        MemberAnswer found = listMembers();
+        if (!(found instanceof Listing listing)) {
+            return found;
+        }
+        // The address at which the leader has answered may differ from the one in its list.
+        return TransferClient.transfer(
+                listing,
+                TransferService.SINGLE_ELECTION,
+                target,
+                (node, listed, request) -> transport.sendRequest(node, addresses.getOrDefault(node, listed), request));
     }
 
     private static String removeNumbers(String text) {

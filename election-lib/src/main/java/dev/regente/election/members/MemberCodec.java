@@ -8,16 +8,23 @@ import dev.regente.election.members.MemberAnswer.Listing;
 import dev.regente.election.members.MemberAnswer.Outside;
 import dev.regente.election.members.MemberAnswer.Redirect;
 import dev.regente.election.members.MemberAnswer.Refused;
+import dev.regente.election.members.MemberAnswer.Transferred;
 import dev.regente.election.members.MemberAnswer.Wait;
 import dev.regente.election.members.MemberRequest.Add;
 import dev.regente.election.members.MemberRequest.Move;
 import dev.regente.election.members.MemberRequest.Remove;
 import dev.regente.election.members.MemberRequest.Show;
+import dev.regente.election.members.MemberRequest.Transfer;
+import dev.regente.election.text.InstanceNames;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -31,7 +38,28 @@ final class MemberCodec {
     /** The flag of a node that asks to be added by itself. */
     private static final String JOIN = "join";
 
+    /** Asks a node for its number, to see that it is alive. */
+    static final String WHO = "who";
+
+    private static final Pattern TRANSFER = Pattern.compile("transfer ([0-9a-f]{16}) ([0-9]{1,9}) (.+)");
+
     private MemberCodec() {}
+
+    /** Returns the answer to {@link #WHO}. */
+    static String encodeOwnNumber(NodeId self) {
+        return "node " + self.number();
+    }
+
+    /** Returns empty if the text is not a request for a transfer. */
+    static Optional<Transfer> decodeTransfer(String text) {
+        Matcher words = TRANSFER.matcher(text);
+        if (!words.matches()) {
+            return Optional.empty();
+        }
+        int target = Integer.parseInt(words.group(2));
+        return Optional.of(new Transfer(
+                HexFormat.fromHexDigitsToLong(words.group(1)), target == 0 ? null : NodeId.of(target), words.group(3)));
+    }
 
     static String encode(MemberRequest request) {
         if (request instanceof Add add) {
@@ -42,6 +70,9 @@ final class MemberCodec {
             return "remove " + remove.id().number() + (remove.force() ? " " + FORCE : "");
         } else if (request instanceof Move move) {
             return "move " + formatNodeAddress(move.id(), move.address());
+        } else if (request instanceof Transfer it) {
+            return "transfer " + HexFormat.of().toHexDigits(it.command()) + " "
+                    + (it.target() == null ? 0 : it.target().number()) + " " + it.election();
         }
         return "members";
     }
@@ -74,6 +105,9 @@ final class MemberCodec {
             return "refused " + refused.reason();
         } else if (answer instanceof Redirect redirect) {
             return "ask " + redirect.leader().number() + " " + redirect.address();
+        } else if (answer instanceof Transferred it) {
+            return "transferred " + it.leader().number() + " " + InstanceNames.encode(it.name())
+                    + (it.preferred() == null ? "" : " " + it.preferred().number());
         } else if (answer instanceof Outside outside) {
             return outside.addresses().entrySet().stream()
                     .map(each -> formatNodeAddress(each.getKey(), each.getValue()))
@@ -83,6 +117,9 @@ final class MemberCodec {
             for (ListedMember each : listing.members()) {
                 lines.add(
                         each.id().number() + " " + formatRole(each.role()) + " " + each.address() + " " + each.state());
+                if (!each.name().isEmpty()) {
+                    lines.add("name " + each.id().number() + " " + InstanceNames.encode(each.name()));
+                }
             }
             listing.behind().forEach(each -> lines.add("behind " + each.number()));
             return String.join("\n", lines);
@@ -98,12 +135,20 @@ final class MemberCodec {
             case "wait" -> new Wait(rest);
             case "refused" -> new Refused(rest);
             case "ask" -> new Redirect(parseNode(rest.split(" ", 2)[0]), rest.substring(rest.indexOf(' ') + 1));
+            case "transferred" -> parseTransferred(rest.split(" ", -1));
             case "outside" -> parseOutside(rest);
             case "members" -> parseListing(rest);
             default ->
                 throw new IllegalArgumentException(
                         "a node sent an answer that this version of Regente does not understand: " + kindAndRest[0]);
         };
+    }
+
+    private static Transferred parseTransferred(String[] words) {
+        return new Transferred(
+                parseNode(words[0]),
+                words.length > 1 ? InstanceNames.decode(words[1]) : "",
+                words.length > 2 ? parseNode(words[2]) : null);
     }
 
     private static Outside parseOutside(String list) {
@@ -122,7 +167,12 @@ final class MemberCodec {
             if (words.length == 2 && words[0].equals("behind")) {
                 behind.add(parseNode(words[1]));
             } else if (words.length == 4) {
-                members.add(new ListedMember(parseNode(words[0]), parseRole(words[1]), words[2], words[3]));
+                members.add(new ListedMember(parseNode(words[0]), parseRole(words[1]), words[2], words[3], ""));
+            } else if (words.length == 3 && words[0].equals("name")) {
+                members.replaceAll(each -> each.id().equals(parseNode(words[1]))
+                        ? new ListedMember(
+                                each.id(), each.role(), each.address(), each.state(), InstanceNames.decode(words[2]))
+                        : each);
             }
         }
         return new Listing(members, behind);

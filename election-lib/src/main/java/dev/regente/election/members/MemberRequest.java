@@ -3,6 +3,7 @@ package dev.regente.election.members;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.tcp.Address;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operator's request to show or change the cluster's member list. The client repeats a change request until the
@@ -11,6 +12,14 @@ import dev.regente.election.tcp.Address;
 public sealed interface MemberRequest {
     /** Asks for the member list that the node knows. */
     record Show() implements MemberRequest {}
+
+    /**
+     * Asks the leader to transfer the leadership.
+     *
+     * @param command a random number that all requests of one command share
+     * @param target null to let the leader choose
+     */
+    record Transfer(long command, @Nullable NodeId target, String election) implements MemberRequest {}
 
     /** A change that concerns one node. */
     sealed interface Change extends MemberRequest {

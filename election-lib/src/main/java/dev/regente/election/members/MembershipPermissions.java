@@ -21,16 +21,16 @@ public record MembershipPermissions(Set<NodeId> named) {
         named = Set.copyOf(named);
     }
 
-    /** Returns why the client may not make this change, or empty if it may. */
+    /** Returns why the client may not make this change or transfer, or empty if it may. */
     Optional<String> findRefusalReason(
-            AdminRequest.AdminClientIdentity asker, MemberRequest.Change change, Set<NodeId> removed) {
+            AdminRequest.AdminClientIdentity asker, MemberRequest request, Set<NodeId> removed) {
         if (asker.certified().isEmpty()) {
             return Optional.empty();
         }
         Set<NodeId> numbers = new TreeSet<>(asker.certified());
         // The certificate of a removed node normally has no rights. But a node that removes itself repeats its request
         // after the removal, to learn that a majority has stored the change, and that request must be allowed.
-        boolean endsOwnRemoval = change instanceof MemberRequest.Remove && numbers.contains(change.id());
+        boolean endsOwnRemoval = request instanceof MemberRequest.Remove it && numbers.contains(it.id());
         if (!endsOwnRemoval) {
             numbers.removeAll(removed);
         }

@@ -33,6 +33,10 @@ final class ElectionStatusFormatter {
                 .with("token", known.self() && known.term() > 0 ? known.term() : null)
                 .with("hearsay", known.hearsay())
                 .with("since", known.leader().isPresent() ? known.since() : null)
+                .with("name", election.config().instanceName())
+                .with(
+                        "leaderName",
+                        known.leader().map(election.instanceNames()::get).orElse(null))
                 .toString();
     }
 

@@ -7,6 +7,7 @@ import dev.regente.election.loop.ClockDriftDetector;
 import dev.regente.election.loop.LogPhrases;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.tcp.Mesh;
+import dev.regente.election.text.InstanceNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +41,11 @@ final class LeaderLog {
          * unavailable.
          */
         Map<NodeId, String> describeLinks();
+
+        /** Returns the instance name of a node; empty if it is unknown. */
+        default String findName(NodeId id) {
+            return "";
+        }
 
         /** Returns why this node cannot vote although it is a voter; null if it can. */
         String nonVotingReason();
@@ -253,7 +259,7 @@ final class LeaderLog {
                 .computeIfAbsent(leader, any -> new ClockDriftDetector(2 * driftPpm))
                 .recordAndMeasureDriftPpm(sentNanos, now);
         if (slower != 0 && clockReminder.updateAndCheckDue(true, now)) {
-            warn.accept(": the clock of " + LogPhrases.formatNode(leader) + " has been running "
+            warn.accept(": the clock of " + formatNode(leader) + " has been running "
                     + formatPercent(Math.abs(slower))
                     + " % "
                     + (slower > 0 ? "slower" : "faster") + " than this node's clock. A difference above "
@@ -262,22 +268,30 @@ final class LeaderLog {
         }
     }
 
+    private String formatNode(NodeId id) {
+        return LogPhrases.formatNode(id) + formatName(id);
+    }
+
+    private String formatName(NodeId id) {
+        return InstanceNames.formatSuffix(view.findName(id));
+    }
+
     private static String formatPercent(long ppm) {
         return String.format(Locale.ROOT, "%.1f", ppm / PPM_OF_A_PERCENT);
     }
 
     private void collectLogEvents(String election, ElectionNotice notice, long now, long pauseNanos) {
         if (notice instanceof ElectionNotice.Elected it) {
-            addEvent(" is now the leader", "", election, "token " + it.token());
+            addEvent(formatName(self) + " is now the leader", "", election, "token " + it.token());
         } else if (notice instanceof ElectionNotice.Revoked it) {
             addEvent(
-                    " is no longer the leader",
+                    formatName(self) + " is no longer the leader",
                     ": " + describeRevocation(election, it, pauseNanos),
                     election,
                     "token " + it.token());
         } else if (notice instanceof ElectionNotice.DiskReturned it) {
             // A planned move looks the same. That node warns if it has to wait for long.
-            info.accept(": the data directory of " + LogPhrases.formatNode(it.peer())
+            info.accept(": the data directory of " + formatNode(it.peer())
                     + " may have been restored from an older copy. That node votes again"
                     + formatElectionNames(List.of(election)) + " once it has heard from all other voters.");
         } else if (notice instanceof ElectionNotice.LeaderChanged it && it.leader() == null) {
@@ -288,7 +302,7 @@ final class LeaderLog {
             hasKnownLeader = true;
             String leader = it.leader() + " " + it.term();
             if (!leader.equals(leaders.put(election, leader)) && !it.leader().equals(self)) {
-                addEvent(" follows " + LogPhrases.formatNode(it.leader()), "", election, "term " + it.term());
+                addEvent(" follows " + formatNode(it.leader()), "", election, "term " + it.term());
             }
         }
     }
@@ -307,7 +321,7 @@ final class LeaderLog {
             case QUORUM_LOST -> view.describeRenewalFailure().orElse(general);
             case HANDED_OFF ->
                 findTransferTarget(election)
-                        .map(target -> "it transferred leadership to " + LogPhrases.formatNode(target))
+                        .map(target -> "it transferred leadership to " + formatNode(target))
                         .orElse(general);
             case CLOSED -> election.isEmpty() ? general : "it has left that election";
             default -> general;
@@ -415,10 +429,10 @@ final class LeaderLog {
             String link = links.getOrDefault(peer, Mesh.CONNECTED);
             boolean connected = link.equals(Mesh.CONNECTED);
             if (connected && reminder.hasWarned()) {
-                info.accept(" is connected to " + LogPhrases.formatNode(peer) + " again.");
+                info.accept(" is connected to " + formatNode(peer) + " again.");
             }
             if (reminder.updateAndCheckDue(hasLeaders && !connected, now)) {
-                warn.accept(": " + LogPhrases.formatNode(peer) + " has been unavailable for "
+                warn.accept(": " + formatNode(peer) + " has been unavailable for "
                         + formatDuration(now - reminder.sinceNanos()) + " (" + link
                         + "). The cluster tolerates one failure fewer until that node or the link to it is back.");
             }
@@ -428,7 +442,7 @@ final class LeaderLog {
     /** Warns of a link, a disk or a process that is too slow. A starved process cannot judge its links. */
     private void warnOfSlowness(long now) {
         Optional<PauseLimits.Starvation> starvation = view.findStarvation();
-        Optional<String> unheard = view.findLeaderKnownByHearsay().map(LogPhrases::formatNode);
+        Optional<String> unheard = view.findLeaderKnownByHearsay().map(this::formatNode);
         if (hearsayReminder.updateAndCheckDue(
                 unheard.isPresent()
                         && starvation

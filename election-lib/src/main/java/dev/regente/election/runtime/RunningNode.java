@@ -11,6 +11,7 @@ import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
+import dev.regente.election.text.InstanceNames;
 import dev.regente.election.wire.LeaseTimes;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,6 +59,8 @@ final class RunningNode implements Mesh.Listener {
     /** The connected peers. Thread-safe. */
     final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
 
+    final KnownNames names;
+
     private final MeshConfig config;
     private final CallbackThread callbacks;
     private final Consumer<String> onBroken;
@@ -96,6 +99,7 @@ final class RunningNode implements Mesh.Listener {
         this.disk = new DiskThread("regente-" + self + "-disk", loop, deletedFile);
         this.diskWatch = new DiskHealthMonitor(config, disk, this::reportDiskProblem);
         this.store = store;
+        this.names = new KnownNames(self, InstanceNames.findInProfile(config.profile()), connected::contains);
         this.watch = new NodeWatch(this, config);
         this.events = new KernelEventQueue(loop, watch::detectAndReportClockStop);
         for (KernelSetup<?> kernel : kernels) {
@@ -259,6 +263,7 @@ final class RunningNode implements Mesh.Listener {
     @Override
     public void onLinkUp(NodeId peer, String profile) {
         connected.add(peer);
+        names.setStated(peer, InstanceNames.findInProfile(profile));
         if (isRunning()) {
             recordLease(peer, profile);
             // Compare clocks first, so that this node knows whether its clock is wrong before the peer's vote can make

@@ -3,6 +3,7 @@ package dev.regente.election.security;
 import dev.regente.election.kernel.NodeId;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -109,5 +110,10 @@ public final class SharedKeys implements Credentials {
      */
     static boolean looksRandom(byte[] secret) {
         return IntStream.range(0, secret.length).map(i -> secret[i]).distinct().count() >= 12;
+    }
+
+    /** Returns the key that a lease store keeps for its candidates, in hexadecimal digits. */
+    public static CredentialSource ofLeaseStore(String secret) {
+        return createInMemorySource("register", HexFormat.of().parseHex(secret));
     }
 }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param session a random number that identifies the sender's process, so that the receiver can notice a restart or a
  *     clone
  * @param facts the settings that must be equal on all nodes, by name
- * @param profile the role and priority of the sender, its advertised service and its {@link LeaseTimes}, as a text
+ * @param profile the role and priority of the sender, its advertised service, its name and its {@link LeaseTimes}, as a text
  * @param channels the names of the sender's {@linkplain dev.regente.election.tcp channels}; the first one has number 1
  */
 public record Hello(
@@ -33,7 +33,9 @@ public record Hello(
         List<String> channels) {
     private static final long MAGIC = 0x524547454E5445L; // "REGENTE" in ASCII
     private static final int MAX_FACTS = 32;
-    private static final int MAX_TEXT = 1024;
+
+    /** The maximum length of each text, in bytes. */
+    public static final int MAX_TEXT = 1024;
 
     /** The maximum number of channels of one node. */
     public static final int MAX_CHANNELS = 64;

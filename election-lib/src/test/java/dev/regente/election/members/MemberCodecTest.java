@@ -41,8 +41,8 @@ class MemberCodecTest {
 
     static Stream<Arguments> answers() {
         List<MemberAnswer.ListedMember> lines = List.of(
-                new MemberAnswer.ListedMember(ONE, Role.VOTER, "a:1", "leads, answers"),
-                new MemberAnswer.ListedMember(FOUR, Role.OBSERVER, "b:2", "connection refused"));
+                new MemberAnswer.ListedMember(ONE, Role.VOTER, "a:1", "leads, answers", ""),
+                new MemberAnswer.ListedMember(FOUR, Role.OBSERVER, "b:2", "connection refused", ""));
         return Stream.of(
                 arguments("done", new MemberAnswer.Done()),
                 arguments("wait there is no leader; a majority of the voters must run", MemberAnswer.Wait.NO_LEADER),

@@ -50,7 +50,10 @@ class ElectionMonitoringIT {
     }
 
     private ElectionBuilder nodeBuilder() {
-        return SingleNode.builder("orders").data(directory.resolve("n1")).onLeaderChanged(now -> elected.countDown());
+        return SingleNode.builder("orders")
+                .instanceName("orders-0")
+                .data(directory.resolve("n1"))
+                .onLeaderChanged(now -> elected.countDown());
     }
 
     @AfterEach
@@ -72,7 +75,7 @@ class ElectionMonitoringIT {
         try (ElectionHttp http = ElectionHttp.start(election, counters, 0)) {
             assertThat(http.address().getAddress().isLoopbackAddress()).isTrue();
             assertThat(get(http, "/live").statusCode()).isEqualTo(200);
-            assertThat(get(http, "/live").body()).isEqualTo("This node is the leader (token 1).\n");
+            assertThat(get(http, "/live").body()).isEqualTo("This node [orders-0] is the leader (token 1).\n");
             assertThat(get(http, "/ready").statusCode()).isEqualTo(200);
             assertThat(get(http, "/leader").body())
                     .startsWith("{\"node\":1,\"leader\":1,\"term\":1,\"isLeader\":true,\"token\":1,\"hearsay\":false,"

@@ -26,7 +26,11 @@ class ElectionNodeMonitoringIT {
 
     @BeforeEach
     void start() throws Exception {
-        node = SingleNode.builder("orders").volatileData().buildNode().start();
+        node = SingleNode.builder("orders")
+                .instanceName("orders-0")
+                .volatileData()
+                .buildNode()
+                .start();
         node.election("duty-1").metrics(counters).open();
         node.election(NAME_TO_ESCAPE).metrics(counters).open();
         await(() -> node.elections().stream().allMatch(Election::isLeader));
@@ -57,7 +61,8 @@ class ElectionNodeMonitoringIT {
             assertThat(get(http, "/explain?x=y&election=duty+%222%22%2C%20a%3Db%26c")
                             .body())
                     .startsWith("{\"election\":\"duty \\\"2\\\", a=b&c\",\"key\":\"leads\"");
-            assertThat(get(http, "/live?election=duty-1").body()).startsWith("This node is the leader (token 1).");
+            assertThat(get(http, "/live?election=duty-1").body())
+                    .startsWith("This node [orders-0] is the leader (token 1).");
             assertThat(get(http, "/leader?election=none").statusCode()).isEqualTo(404);
             assertThat(get(http, "/metrics").body())
                     .containsOnlyOnce("# TYPE regente_is_leader gauge")

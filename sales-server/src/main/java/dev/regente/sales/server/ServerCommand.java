@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
         subcommands = {InitManagerCommand.class, BackupCommand.class, RestoreCommand.class, VerifyCommand.class},
         footer = {
             "",
-            "To list or change the members of a running cluster: regente server members --help (also"
+            "To list or change the members of a running cluster: regente server members --help (also transfer,"
                     + " add, remove, move)",
             "After the loss of a server's disk: regente server replace --help",
             "Exit codes: 1 the node failed or cannot start at the moment, and a restart may help;",

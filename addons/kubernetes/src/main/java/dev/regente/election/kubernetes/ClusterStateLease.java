@@ -8,7 +8,9 @@ import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -24,6 +26,9 @@ import java.util.function.Predicate;
  */
 final class ClusterStateLease {
     private static final String STATE = "state";
+    /** The instance names have an annotation of their own, because release 0.14 rewrites the whole state. */
+    private static final String NAMES = "names";
+
     private static final long SLOW_MILLIS = 500;
 
     private final LeaseApiClient leases;
@@ -37,6 +42,7 @@ final class ClusterStateLease {
 
     private long storedMillis;
     private List<Candidate> candidates = List.of();
+    private Map<Long, String> names = Map.of();
     private LeaseStore.Operations renewals = () -> {};
 
     ClusterStateLease(LeaseApiClient leases, String name) {
@@ -118,15 +124,58 @@ final class ClusterStateLease {
             SortedMap<Integer, Candidate> listed = parseCandidates(before);
             boolean result = change.test(listed);
             JsonNode after = toJson(listed);
-            if (after.toString().equals(before.toString())
+            // Only looking at a cluster that has never run must not create its Lease.
+            boolean isUnused = !lease.exists() && listed.isEmpty() && highestToken == 0 && longestMillis == 0;
+            if (isUnused
+                    || after.toString().equals(before.toString())
                     || leases.write(lease.withAnnotation(STATE, after)) != null) {
                 storedToken = highestToken;
                 storedMillis = longestMillis;
                 candidates = List.copyOf(listed.values());
+                names = parseNames(lease);
                 return result;
             }
         }
         throw leases.createTooManyConflictsException(name);
+    }
+
+    /** Returns the instance names by identity, as they were when {@link #candidates} were read. */
+    Map<Long, String> names() {
+        return names;
+    }
+
+    Map<Long, String> readNames() throws IOException {
+        return parseNames(leases.get(name));
+    }
+
+    /** Stores the instance name of a candidate, and drops the names of those that are no longer listed. */
+    void storeName(Candidate candidate, String instanceName) throws IOException {
+        for (int attempt = 0; attempt < LeaseApiClient.ATTEMPTS; attempt++) {
+            renewals.run();
+            Lease lease = leases.get(name);
+            renewals.run();
+            Map<Long, String> known = parseNames(lease);
+            known.put(candidate.identity(), instanceName);
+            ObjectNode stored = LeaseApiClient.JSON.createObjectNode();
+            parseCandidates(lease.readAnnotation(STATE)).values().stream()
+                    .map(Candidate::identity)
+                    .filter(known::containsKey)
+                    .forEach(identity -> stored.put(Long.toString(identity), known.get(identity)));
+            if (!lease.exists() || leases.write(lease.withAnnotation(NAMES, stored)) != null) {
+                return;
+            }
+        }
+        throw leases.createTooManyConflictsException(name);
+    }
+
+    private static Map<Long, String> parseNames(Lease lease) {
+        JsonNode stored = lease.readAnnotation(NAMES);
+        Map<Long, String> all = new HashMap<>();
+        for (Candidate each : parseCandidates(lease.readAnnotation(STATE)).values()) {
+            all.compute(each.identity(), (identity, none) -> stored.path(Long.toString(identity))
+                    .textValue());
+        }
+        return all;
     }
 
     private static SortedMap<Integer, Candidate> parseCandidates(JsonNode state) {

@@ -24,7 +24,9 @@ final class LeaseSession implements LeaseStore.Session {
 
     private final LeaseApiClient leases;
     private final LeaseNames names;
-    private final String host;
+    /** The name in {@code holderIdentity}: that of the host, until the instance has stored its own. */
+    private String host;
+
     private final ClusterStateLease state;
     /**
      * The last known version of each election's Lease. This cache avoids a read before a write, but is never used to
@@ -38,6 +40,9 @@ final class LeaseSession implements LeaseStore.Session {
      * candidates, so the list need not be read again.
      */
     private boolean hasFreshList;
+
+    /** Whether the current call of {@link #batch} has just listed the candidates, and so has read their names. */
+    private boolean hasFreshNames;
 
     private record Version(Lease lease, LeaseRecord record) {}
 
@@ -153,6 +158,7 @@ final class LeaseSession implements LeaseStore.Session {
         } finally {
             isInBatch = false;
             hasFreshList = false;
+            hasFreshNames = false;
         }
     }
 
@@ -168,7 +174,21 @@ final class LeaseSession implements LeaseStore.Session {
             state.refresh();
         }
         hasFreshList = false;
+        hasFreshNames = isInBatch;
         return state.candidates();
+    }
+
+    @Override
+    public Map<Long, String> names() throws IOException {
+        Map<Long, String> stored = hasFreshNames ? state.names() : state.readNames();
+        hasFreshNames = false;
+        return stored;
+    }
+
+    @Override
+    public void storeName(Candidate candidate, String name) throws IOException {
+        host = name;
+        state.storeName(candidate, name);
     }
 
     @Override

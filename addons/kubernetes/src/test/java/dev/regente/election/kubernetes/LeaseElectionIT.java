@@ -5,12 +5,14 @@ import static dev.regente.election.kubernetes.TestCluster.server;
 import static dev.regente.election.kubernetes.TestCluster.store;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionNode;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
+import dev.regente.election.Members;
 import dev.regente.election.RevokeReason;
 import dev.regente.election.Safety;
 import dev.regente.election.Security;
@@ -199,6 +201,24 @@ class LeaseElectionIT {
         assertThat(leads).isEmpty();
         server().runKubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":\"\"}}");
         assertThat(leads.take().token()).isEqualTo(1);
+    }
+
+    @Test
+    void podsWithoutConnectionsAreKnownByName() throws Exception {
+        Election first = start(builder().safety(Safety.TOKENS).lease(LONG).instanceName("pod-a"));
+        await(first::isLeader);
+        Election second = start(builder().safety(Safety.TOKENS).lease(LONG).instanceName("pod-b"));
+        await(() -> second.explain().toSentence().startsWith("This node follows node 1 [pod-a]"));
+
+        assertThat(server().runKubectl("get", "lease", cluster)).contains("pod-a_n1");
+        assertThat(second.members().list()).extracting(Members.Member::name).containsExactly("pod-a", "pod-b");
+        assertThatThrownBy(() -> second.members().transfer("pod-b"))
+                .hasMessageContaining("give the instances a shared key");
+
+        Members misspelt =
+                Election.builder(cluster + "x").register(TestCluster.store()).members();
+        assertThatThrownBy(misspelt::list).hasMessageContaining("no instance of the cluster");
+        assertThat(server().runKubectl("get", "leases")).doesNotContain(cluster + "x");
     }
 
     /** The steps of {@code docs/library/kubernetes.md}, after the last pod of another elector has exited without releasing its Lease. */

@@ -83,6 +83,11 @@ class ElectionMetersIT {
                 .build()) {
             meters.watch(election);
             assertThat(registry.get("regente.is.leader").gauge().value()).isZero();
+            assertThat(registry.get("regente.instance.info")
+                            .tag("name", election.config().instanceName())
+                            .gauge()
+                            .value())
+                    .isOne();
             election.start();
             assertThat(elected.await(5, TimeUnit.MINUTES)).isTrue();
             assertThat(registry.get("regente.is.leader").gauge().value()).isEqualTo(1);

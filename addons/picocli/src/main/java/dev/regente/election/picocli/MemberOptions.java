@@ -6,8 +6,15 @@ import picocli.CommandLine.Option;
 /**
  * A picocli mixin for commands that run a node. Its option {@code --members-changed-by} restricts which nodes'
  * certificates may be used to change the members of the cluster, and {@code --join} lets a new node add itself.
+ * {@code --instance-name} names the node.
  */
 public final class MemberOptions {
+    @Option(
+            names = "--instance-name",
+            paramLabel = "NAME",
+            description = "The name by which people know this node (default: the name of the pod or host).")
+    private String instanceName;
+
     @Option(
             names = "--members-changed-by",
             split = ",",
@@ -32,6 +39,9 @@ public final class MemberOptions {
 
     /** Applies the options to the builder. */
     public void describe(ElectionBuilder builder) {
+        if (instanceName != null) {
+            builder.instanceName(instanceName);
+        }
         if (joins) {
             builder.joinIfRunning();
         }

@@ -14,6 +14,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param cluster Name of the cluster. Nodes of other clusters are refused. With a database or Kubernetes, it defaults to spring.application.name.
  * @param node Number of this node in the list of peers. Defaults to the number of the peer whose host name is that of this machine or pod (HOSTNAME), or to 1 if no peer matches.
+ * @param instanceName Name by which people know this instance, in the log and the actuator. Defaults to the name of the pod or host.
  * @param peers List of all nodes, which must be identical on every node, such as 1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101. Not needed with a database or Kubernetes.
  * @param bind Address to listen on, if it is not this node's address in the list of peers. With a database, the default is any free port.
  * @param advertise Address of this application, which the other nodes can pass on to their clients while this node leads, such as https://orders-2.example.org:8443. On Kubernetes this needs regente.key.
@@ -37,6 +38,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record ElectionProperties(
         @DefaultValue(NodeSettings.DEFAULT_CLUSTER) String cluster,
         @DefaultValue("1") int node,
+        @Nullable String instanceName,
         @Nullable String peers,
         @DefaultValue("false") boolean database,
         @Nullable String bind,

@@ -212,6 +212,7 @@ class DatabaseJobsIT {
     void portCanBeSwitchedOff() throws Exception {
         start(null, WithElection.class, "regente.open-port", "false").getBean(Election.class);
         await(() -> sql("SELECT signs FROM regente_candidates WHERE signs > 0").size() == 1);
-        assertThat(sql("SELECT address FROM regente_candidates")).containsOnlyNulls();
+        assertThat(sql("SELECT address FROM regente_candidates WHERE cluster_name = 'orders'"))
+                .containsOnlyNulls();
     }
 }

@@ -9,11 +9,15 @@ import dev.regente.election.lease.Candidate;
 import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.LeaseStore.RefusedException;
+import dev.regente.election.text.InstanceNames;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,12 @@ public final class LeaseTables implements LeaseStore.Session {
 
     private final DataSource database;
     private final String cluster;
+    /**
+     * The cluster name of further rows in the table of candidates, which have the instance names in the column {@code
+     * address}. So names need no change of the tables, and release 0.14 never reads them.
+     */
+    private final String namesKey;
+
     private final Table elections;
     private final Table candidates;
     /**
@@ -57,6 +67,7 @@ public final class LeaseTables implements LeaseStore.Session {
     public LeaseTables(DataSource database, TableLocation place, String cluster) throws IOException {
         this.database = database;
         this.cluster = cluster;
+        this.namesKey = "regente-names-" + UUID.nameUUIDFromBytes(cluster.getBytes(StandardCharsets.UTF_8));
         try {
             elections = TableCache.findOrCreate(
                     database, place, ELECTIONS, (name, dialect) -> formatElectionsDefinition(name));
@@ -265,6 +276,30 @@ public final class LeaseTables implements LeaseStore.Session {
                 it.number(),
                 it.identity(),
                 it.heartbeats());
+    }
+
+    // --- names
+
+    @Override
+    public Map<Long, String> names() throws IOException {
+        String select = "SELECT candidate_identity, address FROM %s WHERE cluster_name = ?";
+        TimeLimitedSql.RowReader<Map.Entry<Long, String>> reader =
+                row -> Map.entry(row.getLong(1), InstanceNames.decode(Objects.toString(row.getString(2), "")));
+        Map<Long, String> names = new HashMap<>();
+        runOnConnection(connection -> candidates.query(connection, select, reader, namesKey))
+                .forEach(each -> names.put(each.getKey(), each.getValue()));
+        return names;
+    }
+
+    @Override
+    public void storeName(Candidate it, String name) throws IOException {
+        String update = "UPDATE %s SET candidate_identity = ?, address = ? WHERE cluster_name = ? AND candidate = ?";
+        String insert = "INSERT INTO %s (candidate_identity, address, cluster_name, candidate, signs, settings, secret)"
+                + " VALUES (?, ?, ?, ?, 0, ?, '-')";
+        String word = InstanceNames.encode(name);
+        if (updateCandidatesTable(update, it.identity(), word, namesKey, it.number()) == 0) {
+            updateCandidatesTable(insert, it.identity(), word, namesKey, it.number(), "names of " + cluster);
+        }
     }
 
     private int updateCandidatesTable(String statement, @Nullable Object... values) throws IOException {

@@ -2,6 +2,7 @@ package dev.regente.election.lease.runtime;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.Candidate;
+import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.kernel.HolderIdentity;
 import dev.regente.election.loop.Log;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,8 @@ public final class CandidateRegistration {
     private volatile Candidate self;
     /** Why this process is not a candidate; null if it is one. */
     volatile @Nullable String obstacle;
+
+    private @Nullable CandidateNames names;
 
     private CandidateRegistration(
             LeaseStore.Settings settings, LeaseStore.Session session, Candidate self, boolean hasOwnKey) {
@@ -177,10 +181,7 @@ public final class CandidateRegistration {
 
     /** Returns the key with which candidates prove who they are, if the store keeps it. */
     public Optional<CredentialSource> sharedKey() {
-        return settings.keepsKey()
-                ? Optional.of(SharedKeys.createInMemorySource(
-                        "register", HexFormat.of().parseHex(self.secret())))
-                : Optional.empty();
+        return settings.keepsKey() ? Optional.of(SharedKeys.ofLeaseStore(self.secret())) : Optional.empty();
     }
 
     /** Returns the time until the next call of {@link #renew}. */
@@ -214,6 +215,9 @@ public final class CandidateRegistration {
             // no reason to give up the node number and the leadership.
             boolean isGone = obstacle == null && listed.stream().noneMatch(self::isSame);
             present.addAll(isGone ? renewEntryAndListCandidates(renewals) : listed);
+            if (names != null && obstacle == null) {
+                names.refresh(self, present, renewals);
+            }
         });
         if (obstacle != null) {
             return Map.of();
@@ -275,6 +279,18 @@ public final class CandidateRegistration {
                 session.leave(other);
                 session.join(self);
             }
+        }
+    }
+
+    /** See {@link LeaseStoreLink#shareNames}. */
+    void shareNames(String ownName, Consumer<Map<NodeId, String>> receiver) {
+        names = new CandidateNames(session, ownName, receiver);
+    }
+
+    /** Looks up the name of the record's holder, if that process is new to this one. */
+    void lookUpHolder(LeaseRecord record) {
+        if (names != null) {
+            names.lookUpHolder(record, self);
         }
     }
 

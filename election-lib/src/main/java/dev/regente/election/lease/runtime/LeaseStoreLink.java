@@ -38,6 +38,13 @@ public interface LeaseStoreLink {
      */
     default void start(EventLoop loop, Supplier<Address> ownAddress, Consumer<Map<NodeId, Address>> onCandidates) {}
 
+    /**
+     * Makes this node keep its instance name in the store. Call it before {@link #start}.
+     *
+     * @param receiver gets all known names of the candidates after each reading, on any thread
+     */
+    default void shareNames(String ownName, Consumer<Map<NodeId, String>> receiver) {}
+
     /** Queues an election's request to the store. The answer is delivered on the event loop. */
     default void send(String election, byte[] message, Consumer<byte[]> onAnswer) {
         throw new IllegalStateException("this node has no lease store");
