@@ -41,7 +41,7 @@ spec:
               /opt/regente/bin/regente sim sweep /scenario/* \
                   --shard "$JOB_COMPLETION_INDEX/$SHARDS" --out /results
               status=$?
-              # Status 1 is a result: a run violated a property. Without a result file, the JVM could not start.
+              # Status 1 is a result, which sim merge reports, and needs no retry. Without a result file, the JVM could not start.
               [ "$status" -eq 1 ] && ls /results/*."$JOB_COMPLETION_INDEX-of-$SHARDS.shard" >/dev/null 2>&1 && exit 0
               exit "$status"
           env:
@@ -71,7 +71,7 @@ spec:
   resources:
     requests: { storage: 10Gi }
 ---
-# Waits beside the results, to merge and copy them.
+# Waits beside the results, so that they can be copied.
 apiVersion: v1
 kind: Pod
 metadata:

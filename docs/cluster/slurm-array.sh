@@ -22,6 +22,6 @@ regente=${REGENTE_HOME:-.}/regente
 REGENTE_NO_BUILD=1 "$regente" sim sweep "$scenario" \
     --shard "$SLURM_ARRAY_TASK_ID/$shards" --jobs "${SLURM_CPUS_PER_TASK:-1}" --out "$results"
 status=$?
-# Status 1 is a result: a run violated a property. Without a result file, the JVM could not start.
+# Status 1 is a result, which sim merge reports, and needs no retry. Without a result file, the JVM could not start.
 [ "$status" -eq 1 ] && ls "$results"/*."$SLURM_ARRAY_TASK_ID-of-$shards.shard" >/dev/null 2>&1 && exit 0
 exit "$status"

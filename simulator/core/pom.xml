@@ -99,6 +99,7 @@
               <sourceFileInclude>dev/regente/sim/scenario/ScenarioException.java</sourceFileInclude>
               <sourceFileInclude>dev/regente/sim/scenario/ScenarioSetting.java</sourceFileInclude>
               <sourceFileInclude>dev/regente/sim/scenario/Subject.java</sourceFileInclude>
+              <sourceFileInclude>dev/regente/sim/scenario/Stop.java</sourceFileInclude>
               <sourceFileInclude>dev/regente/sim/scenario/Sweep.java</sourceFileInclude>
               <sourceFileInclude>dev/regente/sim/scenario/Target.java</sourceFileInclude>
               <sourceFileInclude>dev/regente/sim/scenario/package-info.java</sourceFileInclude>

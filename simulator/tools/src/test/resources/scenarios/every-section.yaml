@@ -7,7 +7,6 @@ cluster:
   safety: leased
   nodes: 5
   down: [5]
-  starters: [2]
   heartbeat: 100ms
   timeout: 500ms
   lease: 500ms

@@ -77,22 +77,33 @@ class VerdictTableIT {
     void allGiveTheVerdictOfTheRow(VerdictRow row) throws Exception {
         String file = Files.writeString(folder.resolve("row.yaml"), ScenarioYaml.write(row.createScenario()))
                 .toString();
+        if (row.isIdle()
+                && !new ScenarioRun(row.createScenario()).findIdleLines().isEmpty()) {
+            expect(row, "run", file);
+            assertThat(output).startsWith("NOT CHECKED in any run: ");
+            expect(row, "sweep", file, "--out=" + folder);
+            assertThat(output).startsWith("NOT CHECKED in any run: ");
+        } else {
+            runReplayAndSweep(row, file);
+        }
+        search(row, file);
+        useTestKit(row, file);
+    }
+
+    private void runReplayAndSweep(VerdictRow row, String file) {
         String recording = folder.resolve("row.run").toString();
         expect(row, "run", file, "--lang=en", "--record=" + recording);
         assertThat(output)
                 .contains(
                         switch (row.verdict()) {
-                            case PASSES -> row.isIdle() || row.isExcused() ? "what was checked held" : "all held";
+                            case PASSES -> row.isIdle() || row.isExcused() || output.contains("not judged: L1 (") ? "what was checked held" : "all held";
                             case FAILS -> "NOT AS EXPECTED: ";
                             case REFUSED -> " cannot be checked: ";
                         });
         expectReason(row);
         if (row.isIdle()) {
             assertThat(output).containsPattern("(NOT CHECKED|did not happen|never reached): .*; \\w");
-            assertThat(sim(List.of("run", file, "--strict"))).isEqualTo(Verdict.FAILS);
-            assertThat(sim(List.of("sweep", file, "--strict", "--seeds=1..1", "--jobs=1", "--out=" + folder)))
-                    .isEqualTo(Verdict.FAILS);
-            assertThat(output).contains("NOT CHECKED in any run: ");
+
         } else if (row.verdict() == Verdict.PASSES) {
             assertThat(output).contains("as expected: ");
         }
@@ -101,11 +112,16 @@ class VerdictTableIT {
             assertThat(output).contains("identical to the recording");
         }
         expect(row, "sweep", file, "--seeds=1..1", "--jobs=1", "--keep=0", "--out=" + folder);
-        search(row, file);
+        if (row.isIdle()) {
+            assertThat(output).contains("NOT CHECKED in any run: ");
+        }
+    }
+
+    private void useTestKit(VerdictRow row, String file) throws ReflectiveOperationException {
         if (row.kind().equals("java")) {
             assertThat(judge(createKernelRuns(file)::check))
                     .as("@KernelTest: %s", output)
-                    .isEqualTo(row.verdict());
+                    .isEqualTo(row.isIdle() ? Verdict.FAILS : row.verdict());
         }
         if (!row.kind().equals("process")) {
             // The row sets the clocks, so that the generator adds no fault of its own.
@@ -161,7 +177,10 @@ class VerdictTableIT {
     }
 
     private void expect(VerdictRow row, String... command) {
-        assertThat(sim(List.of(command))).as("%s: %s", command[0], output).isEqualTo(row.verdict());
+        boolean isUntested = row.isIdle() && !command[0].equals("explore");
+        assertThat(sim(List.of(command)))
+                .as("%s: %s", command[0], output)
+                .isEqualTo(isUntested ? Verdict.REFUSED : row.verdict());
     }
 
     private Verdict sim(List<String> command) {

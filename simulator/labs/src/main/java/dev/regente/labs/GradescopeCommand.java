@@ -2,6 +2,7 @@ package dev.regente.labs;
 
 import dev.regente.labs.definition.Lab;
 import dev.regente.labs.definition.LabFiles;
+import dev.regente.labs.grading.GradingSecret;
 import dev.regente.labs.process.ChildJvm;
 import dev.regente.labs.project.ProjectLibrary;
 import dev.regente.labs.text.LocalizedTexts;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,18 +55,14 @@ final class GradescopeCommand extends LabCommand.AbstractSubcommand {
     int execute(LocalizedTexts texts, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(name);
         Lab lab = Lab.read(files);
-        if (secret != null && !Files.isReadable(secret)) {
-            throw new IllegalArgumentException(texts.format("no-file", secret));
-        }
+        byte[] key = secret == null ? GradingSecret.generate() : GradingSecret.read(secret, texts);
         Path next = target.resolveSibling(target.getFileName() + ".new");
         Files.deleteIfExists(next);
         try (FileSystem zip =
                 FileSystems.newFileSystem(next, Map.of("create", "true", "enablePosixFileAttributes", "true"))) {
             writeScript("setup.sh", zip.getPath("setup.sh"));
             writeScript("run_autograder.sh", zip.getPath("run_autograder"));
-            Files.write(
-                    zip.getPath("secret"),
-                    secret == null ? new SecureRandom().generateSeed(16) : Files.readAllBytes(secret));
+            Files.write(zip.getPath("secret"), key);
             Files.writeString(zip.getPath("language"), texts.portuguese() ? "pt" : "en");
             files.copy(lab.kernel(), zip.getPath("lab"));
             Path lib = Files.createDirectory(zip.getPath("lib"));

@@ -64,6 +64,9 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
         try (StudentProject student = StudentProject.open(project, texts)) {
             OutputCapture.captureStandardStreams();
             return runTests(student.lab(), student, texts, out);
+        } catch (UnusableSubmissionException e) {
+            out.println(texts.translate(e.getMessage()));
+            return LabCommand.USAGE_ERROR;
         } finally {
             System.setOut(standardOutput);
             System.setErr(standardError);
@@ -89,10 +92,12 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
         kernels.reportWarningsTo(printOnce, texts);
         int points = 0;
         int maxPoints = 0;
+        boolean hasFailed = false;
         for (Lab.Test test : lab.tests()) {
             if (only == 0 || only == test.number()) {
                 LabTestRunner.Verdict verdict = runTest(judge, test);
                 printVerdict(verdict, texts, out);
+                hasFailed |= !verdict.passed();
                 points += verdict.points();
                 maxPoints += test.points();
             }
@@ -101,7 +106,7 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
         kernels.warnings(texts).forEach(printOnce);
         messages.warnings(texts).forEach(out::println);
         out.println(texts.format("total", points, maxPoints));
-        return points == maxPoints ? LabCommand.PASSED : LabCommand.FAILED;
+        return hasFailed ? LabCommand.FAILED : LabCommand.PASSED;
     }
 
     /** Runs a test. If the student's code hangs, this test fails and the remaining tests still run. */

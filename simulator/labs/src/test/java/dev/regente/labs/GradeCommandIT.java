@@ -53,6 +53,7 @@ class GradeCommandIT {
             Path.of(System.getProperty("regente.home"), "docs/labs/ring").toString(),
             "--out",
             directory.resolve("out").toString(),
+            "--without-sandbox",
             "--lang",
             "en"
         };
@@ -170,9 +171,28 @@ class GradeCommandIT {
                 .content()
                 .contains("Participante 1,100,", "Participante 2,90,", "Late: -10 %");
         assertThat(err.toString()).doesNotContain("date in the grade sheet");
-        assertThat(grade(late[0], late[1], late[2], late[3])).isZero();
-        assertThat(directory.resolve("out/grades.csv")).content().contains("1,Ana,100,", "2,Bia,100,");
-        assertThat(err.toString()).containsOnlyOnce("2 of 2 submissions have no readable date in the grade sheet");
+        assertThat(grade(late[0], late[1], late[2], late[3])).isEqualTo(2);
+        assertThat(err.toString()).contains("--deadline applies to no submission", "remove --deadline");
+        assertThat(directory.resolve("out/grades.csv")).content().contains("1,Ana,100,", "2,Bia,90,");
+        addSubmission("caio_LATE_3_33_Ring.java", SOLUTION);
+        assertThat(grade(late[2], late[3])).isZero();
+        assertThat(directory.resolve("out/grades.csv")).content().contains("2,Bia,100,", "3,caio,90,");
+    }
+
+    @Test
+    void hiddenTestsGetARandomSecretThatLaterRunsKeep() throws IOException {
+        addSubmission("ana/Ring.java", SOLUTION);
+        Path secret = directory.resolve("out/secret");
+        assertThat(grade()).isZero();
+        String first = Files.readString(secret);
+        assertThat(grade()).isZero();
+        assertThat(secret).hasContent(first);
+        Files.writeString(secret, "\n");
+        assertThat(grade()).isEqualTo(2);
+        assertThat(err.toString()).contains("is empty");
+        Files.delete(secret);
+        assertThat(grade()).isZero();
+        assertThat(secret).content().hasSize(32).isNotEqualTo(first);
     }
 
     @Test
@@ -282,8 +302,7 @@ class GradeCommandIT {
         try (Stream<Path> files = Files.walk(directory.resolve("out"))) {
             assertThat(files.filter(Files::isRegularFile)
                             .map(file -> file.toString().toLowerCase(Locale.ROOT)))
-                    .hasSize(4)
-                    .doesNotHaveDuplicates();
+                    .hasSize(5).doesNotHaveDuplicates();
         }
     }
 }

@@ -327,7 +327,7 @@ class PythonLabsIT {
         Files.writeString(submissions.resolve("ana.py"), reference("ring"));
         Files.writeString(submissions.resolve("bia.py"), reference("ring") + "\nopen('" + secret + "').close()\n");
         lab("grade", submissions.toString(), "--lab", "ring", "--out", directory + "/out", "--lang", "en");
-        if (out.toString().contains("--python-without-sandbox")) {
+        if (out.toString().contains("--without-sandbox")) {
             Programs.skipOrFail("this test needs user namespaces: " + out);
         }
         assertThat(out.toString()).containsPattern("ana +100 of").containsPattern("bia +0 of");
@@ -345,7 +345,7 @@ class PythonLabsIT {
                 "-cp",
                 System.getProperty("java.class.path"),
                 NodeCommandIT.Launcher.class.getName()));
-        command.addAll(List.of("grade", "in", "--lab=ring", "--lang=en", "--python-without-sandbox"));
+        command.addAll(List.of("grade", "in", "--lab=ring", "--lang=en", "--without-sandbox"));
         Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -371,6 +371,7 @@ class PythonLabsIT {
                 "in",
                 "--lab=ring",
                 "--lang=en");
+        Files.writeString(directory.resolve("in/caio.java"), Course.solution("ring"));
         builder.environment().put("PATH", directory.toString());
 
         Process process =
@@ -378,8 +379,17 @@ class PythonLabsIT {
 
         assertThat(String.join("\n", process.inputReader().lines().toList()))
                 .contains("Operation not permitted", "kernel.apparmor_restrict_unprivileged_userns=0")
+                .contains("add --without-sandbox")
                 .doesNotContain("Only Linux");
-        process.waitFor();
+        assertThat(process.waitFor()).isEqualTo(2);
+        assertThat(directory.resolve("grades")).doesNotExist();
+        builder.command().add("--without-sandbox");
+        builder.environment().put("PATH", directory + ":" + System.getenv("PATH"));
+        assertThat(builder.redirectOutput(directory.resolve("log").toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+        assertThat(directory.resolve("grades/grades.csv")).content().contains("ana,ana,100,", "caio,caio,100,");
     }
 
     @Test
@@ -399,7 +409,7 @@ class PythonLabsIT {
                     lab,
                     "--out",
                     directory.resolve(name).toString(),
-                    "--python-without-sandbox",
+                    "--without-sandbox",
                     "--lang",
                     "en");
         }

@@ -283,6 +283,7 @@ final class ApplicationKernel<R> implements Kernel<Void>, SimulatedNode<R> {
     private void recordWait(long nanos) {
         Usage usage = shared.thread().usage();
         usage.longestWaitNanos = Math.max(usage.longestWaitNanos, nanos);
+        usage.shortestWaitNanos = Math.min(usage.shortestWaitNanos, nanos);
     }
 
     private static long toNanos(Duration time) {

@@ -2,6 +2,7 @@ package dev.regente.kit;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.wire.ElectionCodec;
+import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.run.RunFile;
@@ -66,6 +67,7 @@ public final class FaultScenario {
      * @throws AssertionError if a check fails; the message shows the smallest run that fails in the same way
      */
     public Observations check() {
+        UserKernelChecks.requireNoStaticState(scenario);
         return check(SystemUnderTest.named(scenario.system()));
     }
 
@@ -104,7 +106,7 @@ public final class FaultScenario {
         }
         Map<String, String> idle = result.outcome().idleLines();
         ScenarioGenerator.listRepairs(faultsEndNanos()).forEach(repair -> idle.remove(repair.text()));
-        IdleLineWarnings.addRun(seed(), new ScenarioRun(system, scenario).listLines(), idle);
+        UntestedLines.addRun(seed(), new ScenarioRun(system, scenario).listLines(), idle);
         if (!result.outcome().judgedGuarantees().isEmpty()
                 || !result.outcome().unjudgedGuarantees().isEmpty()) {
             result.observations().reportLiveness();

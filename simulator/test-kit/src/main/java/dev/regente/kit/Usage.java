@@ -11,4 +11,7 @@ final class Usage {
 
     /** The longest period or sleep. */
     long longestWaitNanos;
+
+    /** The shortest period or sleep. */
+    long shortestWaitNanos = Long.MAX_VALUE;
 }

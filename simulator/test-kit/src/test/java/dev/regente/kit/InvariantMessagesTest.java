@@ -72,10 +72,22 @@ class InvariantMessagesTest {
     @Test
     void warnsOnlyOfAnInvariantThatGotNoNotice() {
         assertThat(warnings(idle().invariant("polite", Greeted.class, all -> true)))
-                .contains("did not test polite", "FaultScenarios.operations", "SimulatedCluster.fromElection");
+                .contains(
+                        "invariant polite; your kernel published no notice",
+                        "FaultScenarios.operations",
+                        "SimulatedCluster.fromElection");
         assertThat(warnings(greeting().invariant("polite", Greeted.class, all -> true)))
                 .isEmpty();
         assertThat(warnings(idle())).isEmpty();
+    }
+
+    @Test
+    void runsFailIfNoneTestsAnInvariant() {
+        SimulatedCluster cluster = SimulatedCluster.of(3)
+                .serverWithPeers((self, peers) -> new Greeter(peers))
+                .invariant("polite", Greeted.class, all -> true);
+        assertThatThrownBy(() -> cluster.runs(2)).hasMessageStartingWith("NOT CHECKED in any run: invariant polite");
+        cluster.fromElection(event -> List.of(new Greet())).runs(2);
     }
 
     @Test

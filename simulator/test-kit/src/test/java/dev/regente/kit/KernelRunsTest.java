@@ -11,10 +11,7 @@ import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.jvm.HandlerWatchdog;
 import dev.regente.sim.replay.ShellCommandFormatter;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -125,9 +122,8 @@ class KernelRunsTest {
         }
     }
 
-    /** Loops until the test ends. */
+    /** Loops until the test clears its time limit. */
     public static final class Endless extends Passing {
-        static volatile boolean over;
 
         /** Creates the kernel of one node. */
         public Endless(Setting place) {
@@ -136,7 +132,7 @@ class KernelRunsTest {
 
         @Override
         public void on(Event<Long> event, Host<Long> host) {
-            while (!over) {
+            while (System.getProperty("regente.handler") != null) {
                 Thread.onSpinWait();
             }
         }
@@ -162,18 +158,10 @@ class KernelRunsTest {
             scenario = "src/test/resources/five.yaml",
             runs = 3,
             set = "expect.leads-to=[{ from: crashed, to: agreed-leader, within: 1s }]")
-    void expectationThatWasNotTestedIsNamed(KernelRuns runs) {
-        PrintStream console = System.err;
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
-        try {
-            runs.check();
-        } finally {
-            System.setErr(console);
-        }
-        assertThat(printed.toString(StandardCharsets.UTF_8))
-                .contains("NOT CHECKED in 3 of 3 runs of Passing", "crashed")
-                .hasLineCount(1);
+    void expectationThatNoRunTestsFails(KernelRuns runs) {
+        assertThatThrownBy(runs::check)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageStartingWith("NOT CHECKED in any run: crashed leads to");
     }
 
     abstract static class Examples {
@@ -295,7 +283,6 @@ class KernelRunsTest {
                     .hasMessageContaining("seed 3)");
         } finally {
             System.clearProperty("regente.handler");
-            Endless.over = true; // the thread is not stopped, and would keep a core busy
         }
     }
 

@@ -111,7 +111,7 @@ public sealed interface Latency {
         }
     }
 
-    /** Normally distributed; a draw below zero counts as zero. */
+    /** Normally distributed; a draw below zero is repeated. */
     record Normal(long meanNanos, long deviationNanos) implements Latency {
         /** Rejects negative times. */
         public Normal {
@@ -123,7 +123,11 @@ public sealed interface Latency {
 
         @Override
         public long draw(Choices.Stream stream) {
-            return Math.max(0, (long) (meanNanos + drawNormal(stream, (double) deviationNanos)));
+            double nanos;
+            do {
+                nanos = meanNanos + drawNormal(stream, (double) deviationNanos);
+            } while (nanos < 0);
+            return (long) nanos;
         }
 
         @Override

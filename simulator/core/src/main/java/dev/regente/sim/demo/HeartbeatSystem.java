@@ -3,11 +3,13 @@ package dev.regente.sim.demo;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.World;
+import dev.regente.sim.run.OptionalKeys;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,6 +25,11 @@ public final class HeartbeatSystem implements SystemUnderTest {
     @Override
     public String description() {
         return "all nodes send heartbeats to the first node, without an election; for benchmarks of the simulator";
+    }
+
+    @Override
+    public Map<String, String> findUnreadKeys(Scenario scenario) {
+        return OptionalKeys.listAllBut(scenario, false, List.of("heartbeat"));
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.regente.sim.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 
 /**
@@ -35,6 +36,14 @@ public interface SystemUnderTest {
      */
     default boolean allowsNodeIdsFromZero(Scenario.Cluster cluster) {
         return false;
+    }
+
+    /**
+     * Returns the keys, such as {@code cluster.lease}, that have no effect on a run of the scenario. The commands refuse a
+     * scenario that sets one. Each key maps to the value that applies instead, or to the empty text.
+     */
+    default Map<String, String> findUnreadKeys(Scenario scenario) {
+        return Map.of();
     }
 
     /** Returns all systems on the class path, sorted by name. */

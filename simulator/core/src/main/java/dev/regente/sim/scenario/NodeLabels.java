@@ -173,6 +173,7 @@ public record NodeLabels(int shift, boolean reversed) {
         return switch (path.get(0)) {
             case "cluster" -> CLUSTER_KEYS.contains(key) ? mapNumbers(text, by) : text;
             case "faults" -> FaultFormat.holdsNodeIds(key) ? mapNumbers(text, by) : mapPropositions(text, by);
+            case "stop" -> mapPropositions(text, by);
             case "expect" ->
                 path.get(path.size() - 2).equals("leader-at") ? mapNumbers(text, by) : mapPropositions(text, by);
             case "network" ->

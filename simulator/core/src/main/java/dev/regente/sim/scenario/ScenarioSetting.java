@@ -19,6 +19,11 @@ public record ScenarioSetting(String key, String value) {
                 text.substring(0, equals).strip(), text.substring(equals + 1).strip());
     }
 
+    /** Returns whether this setting gives a value to the key with this full name, or to a part of it. */
+    public boolean sets(String fullKey) {
+        return (String.join(".", ScenarioFormat.resolvePath(key)) + ".").startsWith(fullKey + ".");
+    }
+
     @Override
     public String toString() {
         return key + "=" + value;

@@ -1,9 +1,12 @@
 package dev.regente.sim.sales;
 
+import dev.regente.sim.run.OptionalKeys;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -20,6 +23,13 @@ public final class ReplicaSystem implements SystemUnderTest {
     @Override
     public String description() {
         return "replicas of the sales log, with an election whose only guarantee is that tokens are unique";
+    }
+
+    @Override
+    public Map<String, String> findUnreadKeys(Scenario scenario) {
+        Map<String, String> unread = OptionalKeys.listAllBut(scenario, true, List.of());
+        unread.remove("workload.app");
+        return unread;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -33,6 +34,11 @@ public final class SalesNodeSystem implements SystemUnderTest {
     @Override
     public String description() {
         return "sales nodes: election, replica and application wired together";
+    }
+
+    @Override
+    public Map<String, String> findUnreadKeys(Scenario scenario) {
+        return SalesClusterSimulation.findUnreadKeys(scenario);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.regente.sim.sales;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -19,6 +20,11 @@ public class SalesServiceSystem implements SystemUnderTest {
     public String description() {
         return "the sales service: nodes with the real business rules, and clients whose history is checked"
                 + " for linearizability";
+    }
+
+    @Override
+    public Map<String, String> findUnreadKeys(Scenario scenario) {
+        return SalesClusterSimulation.findUnreadKeys(scenario);
     }
 
     @Override

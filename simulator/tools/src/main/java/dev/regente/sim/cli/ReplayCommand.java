@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         header = "Repeats a recorded run.",
         description =
                 "Repeats a recorded run, all of it or step by step, or with another choice at one event. Exit status 0"
-                        + " if all properties held, 1 if not, 2 if the run cannot start. If the code has changed, the run may"
+                        + " if all held, 1 after a violation, 2 if the run cannot start or has a line that did nothing. If the code has changed, the run may"
                         + " diverge from the recording; the status is then that of the new run.")
 final class ReplayCommand extends SimSubcommand {
     private static final int LINES_BEFORE = 10;
@@ -93,7 +93,7 @@ final class ReplayCommand extends SimSubcommand {
             }
             return replayCounterexample(out);
         }
-        RunFile recorded = RunFiles.load(file);
+        RunFile recorded = loadRunFile(file);
         if (!isFullReplay) {
             view.rejectFileOptions("leave out --step, --until and --branch, or replay the file that --branch writes");
             if (!recorded.moves().isEmpty()) {
@@ -131,7 +131,15 @@ final class ReplayCommand extends SimSubcommand {
         printer.printVerdict(
                 result.outcome(), goneViolation.or(() -> exercise.map(ExerciseResultRecorder::computeAnswer)
                         .flatMap(new RoundCaptions(false)::describeProblem)));
-        return result.outcome().held() ? SUCCESS : VIOLATED;
+        return judge(recorded, result.outcome());
+    }
+
+    /** The replay of a failure asks only whether it still occurs. */
+    private static int judge(RunFile recorded, ScenarioRun.Outcome outcome) {
+        return chooseStatus(
+                !outcome.held(),
+                recorded.violation().equals(RunFile.NO_VIOLATION)
+                        && !outcome.idleLines().isEmpty());
     }
 
     private int replayStepwise(RunFile recorded, PrintWriter out) throws IOException {
@@ -187,7 +195,7 @@ final class ReplayCommand extends SimSubcommand {
         printer.printSummary(outcome);
         printer.printVerdict(outcome, Optional.empty());
         out.println("replay it: " + formatShellCommand(scenario, "replay", to));
-        return outcome.held() ? SUCCESS : VIOLATED;
+        return judge(recorded, outcome);
     }
 
     /** Replays a counterexample of {@code sim explore}. */

@@ -30,6 +30,7 @@ final class RunSummary {
     }
 
     private static final List<Row> ROWS = List.of(
+            Row.millis("stoppedAtMillis", "stop ended the run at"),
             Row.millis("electedAtMillis", "first leader elected at"),
             Row.millis("agreedAtMillis", "all nodes first agreed at"),
             Row.plain("leaderChanges", "elections won"),
@@ -54,7 +55,9 @@ final class RunSummary {
     static List<String> describe(Map<String, Object> report) {
         Map<String, Object> rest = new LinkedHashMap<>(report);
         rest.values().removeIf(value -> value == null || (value instanceof Collection<?> all && all.isEmpty()));
-        rest.keySet().removeAll(List.of("unchecked", "reasons", "judged", "excused", "notDue")); // parts of the verdict
+        rest.keySet()
+                .removeAll(List.of(
+                        "unchecked", "reasons", "judged", "metEarly", "excused", "notDue")); // parts of the verdict
         if (Objects.equals(rest.get("timeToReplaceMillis"), rest.get("timeToElectMillis"))) {
             rest.remove("timeToReplaceMillis");
         }
@@ -62,6 +65,9 @@ final class RunSummary {
             rest.remove("majorityAvailability");
         }
         List<String> lines = new ArrayList<>();
+        if (Boolean.FALSE.equals(rest.remove("stopped"))) {
+            lines.add("the event of stop did not come");
+        }
         for (Row row : ROWS) {
             Object value = rest.remove(row.key());
             if (value != null) {

@@ -48,6 +48,7 @@ final class ServeCommand extends SimSubcommand {
             throw new IllegalArgumentException("--port " + port + " is invalid; use 0 to 65535");
         }
         Scenario scenario = changes.loadScenario(scenarioName, err());
+        checkUserKernels(scenario);
         PrintWriter printed = out();
         // Without TCP_NODELAY, each response would wait 40 ms for the acknowledgement of its header.
         System.setProperty("sun.net.httpserver.nodelay", "true");

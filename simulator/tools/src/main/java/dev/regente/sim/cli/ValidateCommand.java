@@ -7,6 +7,7 @@ import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.PlainText;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.sweep.IdleLines;
 import dev.regente.sim.tla.TlaTraceMapping;
 import dev.regente.sim.tla.Tlc;
 import dev.regente.sim.tla.TraceValidation;
@@ -33,8 +34,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Uses TLC to check that runs are behaviours of a TLA+ model (trace validation). Exit status 0 if all"
                         + " are, 1 if one is rejected or violates a property, 2 if the input is wrong, a run has a fault"
-                        + " that the model cannot represent, or the model took no step in any run, so that nothing was"
-                        + " checked.")
+                        + " that the model cannot represent, or the model or a line of the scenario acted in no run.")
 final class ValidateCommand extends SimSubcommand {
     private static final int EXPLAINED_RUNS = 3;
 
@@ -65,6 +65,8 @@ final class ValidateCommand extends SimSubcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "Keep the generated modules and TLC's output here.")
     private Path directory;
 
+    private final IdleLines idle = new IdleLines();
+
     @Override
     int runCommand() throws IOException {
         boolean isRecorded = name.endsWith(".run");
@@ -76,7 +78,10 @@ final class ValidateCommand extends SimSubcommand {
         TlaTraceMapping mapping =
                 mappingFile == null ? TlaTraceMapping.of(scenario) : TlaTraceMapping.read(mappingFile);
         Tlc tlc = Tlc.find(tlcJar);
-        warnIfNonDeterministic(scenario);
+        checkUserKernels(scenario);
+        if (!isRecorded) {
+            IdleLines.requireNoneInAdvance(scenario);
+        }
         TraceValidation validation = new TraceValidation(mapping);
         if (isRecorded) {
             addRecordedRun(validation, recorded);
@@ -102,8 +107,9 @@ final class ValidateCommand extends SimSubcommand {
 
     private void addRecordedRun(TraceValidation validation, RunFile recorded) {
         validation.recordRun(name, watcher -> {
-            Replay.Result replayed =
-                    Replay.replayAndCompare(new ScenarioRun(recorded.scenario()), recorded, List.of(watcher));
+            ScenarioRun run = new ScenarioRun(recorded.scenario());
+            Replay.Result replayed = Replay.replayAndCompare(run, recorded, List.of(watcher));
+            idle.add(run, replayed.outcome());
             printDifferences(Path.of(name), replayed);
             return replayed.outcome();
         });
@@ -117,7 +123,11 @@ final class ValidateCommand extends SimSubcommand {
         for (long i = 0; i <= range[1] - range[0]; i++) {
             long seed = range[0] + i;
             ScenarioRun run = new ScenarioRun(scenario.withSeed(seed));
-            validation.recordRun("seed " + seed, watcher -> run.run(Choices.unrecorded(seed), List.of(watcher)));
+            validation.recordRun("seed " + seed, watcher -> {
+                ScenarioRun.Outcome outcome = run.run(Choices.unrecorded(seed), List.of(watcher));
+                idle.add(run, outcome);
+                return outcome;
+            });
         }
     }
 
@@ -204,6 +214,8 @@ final class ValidateCommand extends SimSubcommand {
             out.println("steps that are not in the model's Next action, but that the mapping declares: "
                     + PlainText.sanitizeKeepingLines(extraSteps));
         }
-        return rejected > 0 || violated ? VIOLATED : incomplete > 0 ? INVALID_INPUT : SUCCESS;
+        idle.describe().forEach(out::println);
+        return chooseStatus(
+                rejected > 0 || violated, incomplete > 0 || !idle.describe().isEmpty());
     }
 }

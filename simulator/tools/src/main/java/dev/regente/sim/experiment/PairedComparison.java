@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
@@ -58,19 +59,29 @@ public record PairedComparison(List<Pair> pairs) {
     /**
      * Runs both scenarios with each seed from {@code from} to {@code to}, inclusive.
      *
+     * @param afterA receives each run of {@code a} with its outcome, and {@code afterB} each of {@code b}
      * @param done is called with each seed as its turn comes, so that the caller can show progress
      */
-    public static PairedComparison runPairs(Scenario a, Scenario b, long from, long to, LongConsumer done) {
-        ScenarioRun one = new ScenarioRun(a);
-        ScenarioRun other = new ScenarioRun(b);
+    public static PairedComparison runPairs(
+            Scenario a,
+            Scenario b,
+            long from,
+            long to,
+            BiConsumer<ScenarioRun, ScenarioRun.Outcome> afterA,
+            BiConsumer<ScenarioRun, ScenarioRun.Outcome> afterB,
+            LongConsumer done) {
         return new PairedComparison(LongStream.rangeClosed(from, to)
                 .peek(done)
-                .mapToObj(seed -> new Pair(seed, runAndMeasure(one, seed), runAndMeasure(other, seed)))
+                .mapToObj(seed -> new Pair(seed, runAndMeasure(a, seed, afterA), runAndMeasure(b, seed, afterB)))
                 .toList());
     }
 
-    private static Map<String, Double> runAndMeasure(ScenarioRun run, long seed) {
-        return RunReport.extractMetrics(RunReport.of(run.run(Choices.unrecorded(seed))));
+    private static Map<String, Double> runAndMeasure(
+            Scenario scenario, long seed, BiConsumer<ScenarioRun, ScenarioRun.Outcome> after) {
+        ScenarioRun run = new ScenarioRun(scenario.withSeed(seed));
+        ScenarioRun.Outcome outcome = run.run(Choices.unrecorded(seed));
+        after.accept(run, outcome);
+        return RunReport.extractMetrics(RunReport.of(outcome));
     }
 
     /** Compares each metric that at least one of the scenarios reports. The result is sorted by metric name. */

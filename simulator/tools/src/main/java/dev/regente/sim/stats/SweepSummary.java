@@ -108,6 +108,7 @@ public final class SweepSummary {
         }
         Map<String, String> point = new LinkedHashMap<>();
         if (row.get("point") instanceof Map<?, ?> axes) {
+            axes.values().removeIf(Objects::isNull);
             axes.forEach((axis, value) -> point.put("" + axis, stripQuotes("" + value)));
         }
         PointMeasurements group = groups.computeIfAbsent(point, key -> new PointMeasurements());

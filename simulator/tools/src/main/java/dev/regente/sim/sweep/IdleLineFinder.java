@@ -5,30 +5,26 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
-import java.util.function.Predicate;
 
 /** Finds the lines of a scenario that acted in no run of a sweep. */
 final class IdleLineFinder {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The lines that were idle in all runs of one combination of parameter values, and one of these runs. */
-    private record Point(int run, Map<String, String> idleLines) {}
-
     private IdleLineFinder() {}
 
     /**
-     * Returns each such line with the reason from one run. Runs that a violation has cut short do not count.
+     * Returns a message for each such line. Runs that a violation has cut short do not count.
      *
-     * @param linesOfRun tells whether the scenario of a run has a line, because a parameter may change the lines
+     * @param pointsByLine the number of points that have a line, unless all have it
      */
-    static Map<String, String> find(List<Path> shards, IntFunction<Predicate<String>> linesOfRun) throws IOException {
-        Map<JsonNode, Point> points = new HashMap<>();
-        Map<String, String> found = new TreeMap<>();
+    static List<String> find(List<Path> shards, Map<String, Integer> pointsByLine) throws IOException {
+        Map<JsonNode, Map<String, String>> idleByPoint = new HashMap<>(); // its order does not affect the result
+        Map<String, String> reasons = new TreeMap<>();
         for (Path shard : shards) {
             try (RandomAccessFile file = new RandomAccessFile(shard.toFile(), "r")) {
                 for (ShardFile.Row place : ShardFile.read(shard).rows()) {
@@ -38,19 +34,24 @@ final class IdleLineFinder {
                             .forEach(each -> idle.put(
                                     each.path("line").asText(), each.path("why").asText()));
                     if (row.path("violations").asInt() == 0) {
-                        idle.forEach(found::putIfAbsent);
-                        Point point = points.computeIfAbsent(row.get("point"), any -> new Point(place.run(), idle));
-                        point.idleLines().keySet().retainAll(idle.keySet());
+                        idle.forEach(reasons::putIfAbsent);
+                        idleByPoint
+                                .computeIfAbsent(row.get("point"), any -> idle)
+                                .keySet()
+                                .retainAll(idle.keySet());
                     }
                 }
             }
         }
-        for (Point point : points.values()) {
-            if (!found.isEmpty()) {
-                found.keySet().removeIf(linesOfRun.apply(point.run()).and(line -> !point.idleLines()
-                        .containsKey(line)));
+        List<String> found = new ArrayList<>();
+        reasons.forEach((line, why) -> {
+            long points = idleByPoint.values().stream()
+                    .filter(idle -> idle.containsKey(line))
+                    .count();
+            if (points == pointsByLine.getOrDefault(line, idleByPoint.size())) {
+                found.add(IdleLines.describe(line, why));
             }
-        }
+        });
         return found;
     }
 }

@@ -1,6 +1,5 @@
 package dev.regente.sim.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -8,7 +7,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +24,7 @@ import java.util.TreeSet;
  */
 public final class MergedSweep {
     private static final int NAMED_RANGES = 10;
-    private static final int NAMED_POINTS = 50;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Where the result of a run is stored: the index of the shard file, and the row in that file. */
@@ -157,9 +156,14 @@ public final class MergedSweep {
         return environments.stream().anyMatch(each -> each.contains("-dirty,"));
     }
 
-    /** Returns the lines of the scenario that were idle in every run, each with a reason. */
-    public Map<String, String> findIdleLines() throws IOException {
-        return IdleLineFinder.find(files, run -> line -> true);
+    /** Returns a message for each fault or expectation that acted in no run. */
+    public List<String> findIdleLines() throws IOException {
+        return IdleLineFinder.find(files, Objects.requireNonNullElse(head.pointsByLine(), Map.of()));
+    }
+
+    /** Returns the number of runs that failed. */
+    public long countFailedRuns() {
+        return Arrays.stream(places).filter(place -> !place.row().held()).count();
     }
 
     /** Receives each row, in the order of the runs. */
@@ -203,41 +207,10 @@ public final class MergedSweep {
         }
     }
 
-    /**
-     * Returns one line for each combination of parameter values, with the number of runs and how many of them failed,
-     * missed a planned fault, elected no leader, left an expectation untested or passed with a finding.
-     */
+    /** Returns the lines of a {@link SweepTotals}. */
     public List<String> summarize() throws IOException {
-        Map<String, int[]> points = new LinkedHashMap<>();
-        forEachRow(json -> {
-            JsonNode row = JSON.readTree(json);
-            List<String> values = new ArrayList<>();
-            row.get("point")
-                    .properties()
-                    .forEach(each ->
-                            values.add(each.getKey() + "=" + each.getValue().asText()));
-            int[] counts = points.computeIfAbsent(String.join(" ", values), point -> new int[6]);
-            counts[0]++;
-            counts[1] += row.get("held").asBoolean() ? 0 : 1;
-            counts[2] += row.path("missedFaults").asInt() > 0 ? 1 : 0;
-            boolean led =
-                    row.path("leaders").asInt() > 0 || row.path("finalLeader").isNumber();
-            counts[3] += led || !row.path("system").asText().equals("election") ? 0 : 1;
-            counts[4] += row.path("unchecked").asInt() > 0 ? 1 : 0;
-            counts[5] += row.path("findings").asInt() > 0 && row.get("held").asBoolean() ? 1 : 0;
-        });
-        List<String> lines = new ArrayList<>();
-        points.forEach((point, counts) -> lines.add((point.isEmpty() ? "all" : point) + ": " + counts[0] + " runs, "
-                + counts[1] + " failed"
-                + (counts[2] == 0 ? "" : ", " + counts[2] + " in which a planned fault did not happen (missedFaults)")
-                + (counts[3] == 0 ? "" : ", " + counts[3] + " with no election won and no agreed leader at the end")
-                + (counts[4] == 0 ? "" : ", " + counts[4] + " with an expectation NOT CHECKED (unchecked)")
-                + (counts[5] == 0 ? "" : ", " + counts[5] + " passed with a finding (firstFinding)")));
-        if (lines.size() <= NAMED_POINTS) {
-            return lines;
-        }
-        List<String> first = new ArrayList<>(lines.subList(0, NAMED_POINTS));
-        first.add(0, lines.size() + " points; the first " + NAMED_POINTS + ":");
-        return first;
+        SweepTotals totals = new SweepTotals();
+        forEachRow(json -> totals.add(JSON.readTree(json)));
+        return totals.describe();
     }
 }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.zip.CRC32;
 
@@ -55,6 +56,7 @@ final class ShardFile implements AutoCloseable {
      *     0.3.0
      * @param scenario the scenario as YAML, including its settings and varied parameters; null before 0.3.0
      * @param grid a digest of the whole sweep except its range of seeds; null before 0.4.0
+     * @param pointsByLine for each fault or expectation that only some points have, their number; null before 0.15.0
      */
     record Head(
             String format,
@@ -66,7 +68,8 @@ final class ShardFile implements AutoCloseable {
             String program,
             String environment,
             String scenario,
-            String grid) {
+            String grid,
+            Map<String, Integer> pointsByLine) {
         static Head of(SweepPlan plan, Shard shard) {
             String version = Objects.requireNonNullElse(RunFile.currentProgramVersion(), "of unknown version");
             String environment = "Regente " + version + ", Java " + RunFile.currentJavaVersion() + ", "
@@ -82,7 +85,8 @@ final class ShardFile implements AutoCloseable {
                     plan.codeChecksum(),
                     environment,
                     plan.toYaml(),
-                    plan.gridDigest());
+                    plan.gridDigest(),
+                    plan.pointsByLine());
         }
 
         /**

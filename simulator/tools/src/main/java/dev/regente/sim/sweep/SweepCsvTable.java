@@ -46,7 +46,7 @@ final class SweepCsvTable {
         parseCells(json).forEach((column, value) -> {
             columns.computeIfAbsent(column.split("\\.")[0], field -> new LinkedHashSet<>())
                     .add(column);
-            if (column.startsWith(POINT)) {
+            if (column.startsWith(POINT) && !value.isEmpty()) {
                 settings.computeIfAbsent(column, setting -> new LinkedHashSet<>())
                         .add(value);
             }

@@ -40,6 +40,9 @@ final class SweepRowFormatter {
         row.put(
                 "expectations",
                 outcome.expectations().stream().filter(each -> !each.held()).count());
+        if (!outcome.judgements().isEmpty()) {
+            row.put("judged", outcome.judgements());
+        }
         row.put("firstViolation", findFirstProperty(outcome.violations(), outcome));
         row.put("firstFinding", findFirstProperty(outcome.findings(), outcome));
         return JSON.writeValueAsString(row);

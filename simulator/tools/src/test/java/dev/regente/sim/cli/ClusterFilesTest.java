@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,7 +105,6 @@ class ClusterFilesTest {
 
     /** Leads. While there is a file {@code power-cut}, the tenth start of a node ends the process at once. */
     public static final class PowerCut extends AlgorithmKernel<String> {
-        private static final AtomicInteger STARTS = new AtomicInteger();
 
         /** Creates a node for this setting. */
         public PowerCut(Setting setting) {
@@ -115,7 +113,9 @@ class ClusterFilesTest {
 
         @Override
         protected void begin() {
-            if (STARTS.incrementAndGet() == 10 && new File("power-cut").delete()) {
+            int starts = Integer.getInteger("starts", 0) + 1;
+            System.setProperty("starts", Integer.toString(starts));
+            if (starts >= 10 && new File("power-cut").delete()) {
                 Runtime.getRuntime().halt(137);
             }
             lead();

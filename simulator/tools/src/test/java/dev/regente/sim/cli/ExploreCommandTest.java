@@ -192,7 +192,7 @@ class ExploreCommandTest extends CommandTest {
     })
     void exhaustedBudgetIsReportedAsIncomplete(String option, String value, String message) {
         assertThat(sim("explore", "chang-roberts-tla", "--nodes", "7", option, value))
-                .isZero();
+                .isEqualTo(option.equals("--depth") ? 0 : 2);
         assertThat(out.toString()).contains("NOT COMPLETE: " + message);
     }
 

@@ -104,7 +104,7 @@ class ExploreExpectationsTest extends CommandTest {
         String scenario = ring("");
 
         assertThat(explore(scenario, "--depth=2")).isZero();
-        assertThat(explore(scenario, "--depth=2", "--require-complete")).isEqualTo(2);
-        assertThat(explore(scenario, "--require-complete")).isZero();
+        assertThat(explore(scenario, "--states=2")).isEqualTo(2);
+        assertThat(explore(scenario)).isZero();
     }
 }

@@ -64,7 +64,6 @@ class LeasesAcrossRestartsTest extends CommandTest {
                 "--crashes=0",
                 "--ticks=1",
                 "--tick-millis=500",
-                "--require-complete",
                 "--failures=" + folder);
 
         assertThat(result).as("%s%s", out, err).isEqualTo(status);
@@ -107,7 +106,6 @@ class LeasesAcrossRestartsTest extends CommandTest {
                 "--crashes=0",
                 "--ticks=1",
                 "--tick-millis=500",
-                "--require-complete",
                 "--failures=" + folder);
 
         assertThat(result).as("%s%s", out, err).isEqualTo(status);

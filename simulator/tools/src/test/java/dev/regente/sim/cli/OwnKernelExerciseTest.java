@@ -130,9 +130,10 @@ class OwnKernelExerciseTest extends CommandTest {
                         "ids: [0, 5, 2], starters: [0]",
                         "--set=faults=[{ at: 1ms, elect: 2 }, { at: 9ms, elect: 0 }]",
                         "--record=" + recording))
-                .isZero();
+                .isEqualTo(2);
         assertThat(out.toString()).containsOnlyOnce("did not happen").contains("node 2 followed no other node");
-        assertThat(sim("replay", recording)).isZero();
+        assertThat(sim("replay", recording)).isEqualTo(2);
+        assertThat(out.toString()).contains("identical to the recording");
     }
 
     @Test

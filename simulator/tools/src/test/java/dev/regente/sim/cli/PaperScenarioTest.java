@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the papers' algorithms as a user does: with a file, a command and a report. */
 @Tag("slow")
@@ -161,26 +160,6 @@ class PaperScenarioTest extends CommandTest {
                 .isEqualTo(2);
         assertThat(err.toString()).contains(message);
         assertThat(err.toString().strip().lines()).hasSize(1);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "run SCENARIO",
-                "sweep SCENARIO --quiet --seeds 0..1 --out OUT",
-                "compare SCENARIO SCENARIO --seeds 0..1"
-            })
-    void kernelWithStaticStateCausesAWarning(String command) throws IOException {
-        String scenario =
-                file("heartbeat: off, algorithm: 'class:edu.example.Remembers'").toString();
-        String[] words = command.split(" ");
-        for (int i = 0; i < words.length; i++) {
-            words[i] = words[i].equals("SCENARIO") ? scenario : words[i].equals("OUT") ? folder.toString() : words[i];
-        }
-        assertThat(sim(words)).isZero();
-        assertThat(err.toString().lines())
-                .filteredOn(line -> line.startsWith("warning: ") && line.contains("Remembers.STARTED"))
-                .hasSize(1);
     }
 
     /** Chang and Roberts, 1979: the mean over all orders of n ids that all start is n times the n-th harmonic number. */

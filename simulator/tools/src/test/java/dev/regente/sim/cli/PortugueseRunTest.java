@@ -30,8 +30,9 @@ class PortugueseRunTest extends CommandTest {
         return BundledScenarios.names();
     }
 
-    private void assertPortuguese(String scenario) {
-        assertThat(sim("run", scenario, "--lang=pt", "--failures=" + folder)).isBetween(0, 1);
+    private void assertPortuguese(String scenario, int highestStatus) {
+        assertThat(sim("run", scenario, "--lang=pt", "--failures=" + folder)).isBetween(0, highestStatus);
+        assertThat(out.toString()).as("%s", err).contains(": semente");
         // The scenario's name, its faults and the commands to copy stay as they are written.
         String output = (out.toString() + err).replaceFirst(".*: semente", "").replaceAll("\\{.*}|para re\\w+: .*", "");
         assertThat(output).doesNotContainPattern(ENGLISH);
@@ -40,21 +41,25 @@ class PortugueseRunTest extends CommandTest {
     @ParameterizedTest
     @MethodSource("bundled")
     void bundledScenario(String name) {
-        assertPortuguese(name);
+        assertPortuguese(name, 1);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "expect: { always: [not elected] }",
-                "expect: { sometimes: [not up(1)], leader-at: { 1s: 1, 9s: none }, leads-to: [{ from: elected, to: crashed, within: 1s }] }",
-                "faults: [{ at: 9s, crash: 1 }, { at: 1s, restart: 1 }, { when: crashed, pause: 1, for: 1s }, { match: VOTES, do: drop }]",
+                "expect: { sometimes: [not up(1)], leader-at: { 1s: 1, 2s: none }, leads-to: [{ from: elected, to: crashed, within: 1s }] }",
+                "faults: [{ when: elected, after: 9s, crash: 1 }, { at: 1s, restart: 1 }, { when: crashed, pause: 1, for: 1s }, { match: VOTES, do: drop }]",
+                "stop: { when: elected }, faults: [{ at: 2s, crash: 1 }], expect: { leader-at: { 2s: 1 } }",
+                "stop: { when: crashed }",
                 "cluster: { down: [2, 3] }, workload: { app: register }, expect: { always: [no-stale-writes] }",
                 "cluster: { nodes: 5, safety: classic }, faults: [{ at: 1s, partition: [[1], [2], [3], [4, 5]] }]",
                 "cluster: { algorithm: ring, heartbeat: off, timeout: 20ms, starters: [1] }, faults: [{ at: 1us, crash: 1 }]"
             })
     void runThatGoesWrong(String keys) throws IOException {
-        assertPortuguese(Files.writeString(folder.resolve("a.yaml"), "{ until: 3s, " + keys + " }")
-                .toString());
+        assertPortuguese(
+                Files.writeString(folder.resolve("a.yaml"), "{ until: 3s, " + keys + " }")
+                        .toString(),
+                2);
     }
 }

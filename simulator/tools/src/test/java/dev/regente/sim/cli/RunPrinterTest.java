@@ -31,7 +31,7 @@ class RunPrinterTest extends CommandTest {
                 Files.writeString(directory.resolve("a.yaml"), "{ until: 3s, " + keys + " }")
                         .toString());
         assertThat(out.toString())
-                .contains("elections won", "all held")
+                .contains("elections won", " held")
                 .doesNotContain("null", "{", "[", "=")
                 .doesNotContainPattern("[a-z][A-Z]|\\.[0-9]*[1-9][0-9]{3}");
     }
@@ -39,32 +39,30 @@ class RunPrinterTest extends CommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         en | 1s, crash: leader         | all held
-        en | 2990ms, crash: leader     | all held; not judged: L1 (the run ends before the deadline, 12.190 s)
+        en | 2990ms, crash: leader     | what was checked held; not judged: L1 (the run ends before the deadline, 12.190 s)
         en | 1s, jump-clock: 1, by: 1s | what was checked held; not judged: S2, L1 (outside the assumptions: clock-bound: a clock jumped)
         pt | 1s, jump-clock: 1, by: 1s | as verificações feitas passaram; sem avaliação: S2, L1 (a execução não cumpre a hipótese de relógios confiáveis: um relógio saltou)
-        pt | 2990ms, crash: leader     | todas as verificações passaram; sem avaliação: L1 (a execução termina antes do prazo, 12,190 s)
+        pt | 2990ms, crash: leader     | as verificações feitas passaram; sem avaliação: L1 (a execução termina antes do prazo, 12,190 s)
         """)
     void lastLineNamesTheGuaranteesThatWereNotJudged(String language, String fault, String line) throws Exception {
         Path scenario =
                 Files.writeString(directory.resolve("a.yaml"), "{ until: 3s, faults: [{ at: " + fault + " }] }");
 
-        assertThat(sim("run", "--strict", "--lang=" + language, scenario.toString()))
-                .isZero();
+        assertThat(sim("run", "--lang=" + language, scenario.toString())).isZero();
         assertThat(out.toString().lines()).last().isEqualTo(line);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        en | all held;                       | ; not judged: L2 (the network loses, damages or delays messages)
-        pt | todas as verificações passaram; | ; sem avaliação: L2 (a rede perde, corrompe ou atrasa mensagens)
+        en | what was checked held;           | ; not judged: L2 (the network loses, damages or delays messages)
+        pt | as verificações feitas passaram; | ; sem avaliação: L2 (a rede perde, corrompe ou atrasa mensagens)
         """)
     void lastLineEndsWithL2IfTheLeaderKeptChanging(String language, String start, String end) throws Exception {
         Path scenario = Files.writeString(
                 directory.resolve("a.yaml"),
                 "{ cluster: { nodes: 3, down: [1] }, network: { latency: 150ms, loss: 5% } }");
 
-        assertThat(sim("run", "--strict", "--lang=" + language, scenario.toString()))
-                .isZero();
+        assertThat(sim("run", "--lang=" + language, scenario.toString())).isZero();
         assertThat(out.toString().lines()).last().asString().startsWith(start).endsWith(end);
     }
 

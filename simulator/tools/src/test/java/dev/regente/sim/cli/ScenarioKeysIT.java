@@ -29,6 +29,7 @@ class ScenarioKeysIT extends CommandTest {
             seed: 5
             until: 2s
             warm-up: 100ms
+            stop: { when: leads(1), times: 9 }
             cluster:
               algorithm: bully
               safety: tokens
@@ -38,7 +39,6 @@ class ScenarioKeysIT extends CommandTest {
               timeout: 300ms
               lease: 300ms
               preemption: manual
-              starters: [2]
               without: [pre-check]
               stagger: false
             network: { latency: 2ms }
@@ -51,12 +51,12 @@ class ScenarioKeysIT extends CommandTest {
 
     /** The keys from which the kernels are made, in a search as in a run. */
     private static final String KERNELS = "name system cluster.algorithm cluster.safety cluster.nodes cluster.ids"
-            + " cluster.shuffle cluster.down cluster.heartbeat cluster.timeout cluster.lease cluster.preemption"
+            + " cluster.max-clock-drift cluster.shuffle cluster.down cluster.heartbeat cluster.timeout cluster.lease cluster.preemption"
             + " cluster.starters cluster.without cluster.settings cluster.stagger cluster.from-zero cluster.wins";
 
     /** The keys that every simulated run uses. */
-    private static final String RUNS =
-            KERNELS + " until warm-up cluster.initial-leader cluster.detector network clocks storage faults workload";
+    private static final String RUNS = KERNELS
+            + " until warm-up stop cluster.initial-leader cluster.detector network clocks storage faults workload";
 
     @TempDir
     Path folder;
@@ -142,8 +142,12 @@ class ScenarioKeysIT extends CommandTest {
 
             int status = verdict(
                     command,
-                    SCENARIO.replace("tokens", level) + "expect: { " + key.substring("expect.".length()) + ": " + value
-                            + " }");
+                    (level.equals("classic")
+                                            ? SCENARIO.replaceAll(
+                                                    "(?m)^ *(preemption|without|stagger|storage):.*\\n", "")
+                                            : SCENARIO)
+                                    .replace("tokens", level)
+                            + "expect: { " + key.substring("expect.".length()) + ": " + value + " }");
 
             assertThat(status == 1 || out.toString().contains("NOT CHECKED: " + key))
                     .as("%s: %s%s", key, out, err)

@@ -141,7 +141,7 @@ class SimCommandTest extends CommandTest {
               - { match: COORDINATR 3->2, do: drop }
               - { match: COORDINATOR 3->1, do: drop }
             """);
-        assertThat(sim("run", file.toString())).isZero();
+        assertThat(sim("run", file.toString())).isEqualTo(2);
         assertThat(out.toString())
                 .contains("match: COORDINATR 3->2, do: drop }; no COORDINATR was sent; did you mean \"COORDINATOR\"?")
                 .doesNotContain("COORDINATOR 3->1");
@@ -160,17 +160,16 @@ class SimCommandTest extends CommandTest {
         assertThat(sim("run", file.toString())).isEqualTo(2);
         assertThat(err.toString()).contains("no-stale-writes cannot be checked: it needs workload: { app: register }");
         assertThat(sim("run", file.toString(), "--set", "workload.app=register"))
-                .isEqualTo(1);
-        assertThat(out.toString().lines())
+                .isEqualTo(2);
+        assertThat(err.toString())
                 .contains(
-                        "never reached: { at: 3s, crash: 3 }; the run ends at 2s (until)",
-                        "never reached: leader at 4s: 2; the run ends at 2s (until)",
-                        "as expected: leader at 2s: 3")
-                .noneMatch(line -> line.startsWith("never reached") && line.contains("pause"));
-        out.getBuffer().setLength(0);
+                        "{ at: 3s, crash: 3 }; the run ends before it, at 2s",
+                        "leader at 4s: 2; the run ends before it")
+                .doesNotContain("pause", "leader at 2s");
+        assertThat(out.toString()).isEmpty();
         assertThat(sim("run", file.toString(), "--set", "until=5s", "--set", "workload.app=register"))
                 .isZero();
-        assertThat(out.toString()).doesNotContain("never reached");
+        assertThat(out.toString()).contains("as expected: leader at 4s: 2");
     }
 
     @Test
@@ -185,7 +184,7 @@ class SimCommandTest extends CommandTest {
               - { when: elected(3), after: 1ms, pause: 1, for: 1ms }
             """);
         Path json = folder.resolve("waits.json");
-        assertThat(sim("run", file.toString())).isZero();
+        assertThat(sim("run", file.toString())).isEqualTo(2);
         assertThat(out.toString().lines().filter(line -> line.startsWith("did not happen: ")))
                 .containsExactly(
                         "did not happen: { when: elected(2), crash: 3 }; elected(2) never came true",
@@ -193,14 +192,14 @@ class SimCommandTest extends CommandTest {
                         "did not happen: { when: elected(3), after: 5s, crash: 1 }; the run ended at 2s (set by the"
                                 + " key until),"
                                 + " before the fault was due");
-        assertThat(sim("run", file.toString(), "--json", json.toString())).isZero();
-        JsonNode missed = new ObjectMapper().readTree(json.toFile()).get("missedFaults");
+        assertThat(sim("run", file.toString(), "--json", json.toString())).isEqualTo(2);
+JsonNode missed = new ObjectMapper().readTree(json.toFile()).get("missedFaults");
         assertThat(missed).hasSize(3);
         assertThat(missed.at("/0/fault").asText()).isEqualTo("{ when: elected(2), crash: 3 }");
         assertThat(missed.at("/0/why").asText()).isEqualTo("elected(2) never came true");
         out.getBuffer().setLength(0);
         assertThat(sim("sweep", file.toString(), "--seeds", "0..2", "--quiet", "--out", folder.toString()))
-                .isZero();
+                .isEqualTo(2);
         assertThat(out.toString())
                 .contains("all: 3 runs, 0 failed, 3 in which a planned fault did not happen (missedFaults)");
         try (Stream<Path> files = Files.list(folder)) {
@@ -297,7 +296,7 @@ class SimCommandTest extends CommandTest {
                 results.resolve("calm.yaml"),
                 "until: 1s\nexpect: { leads-to: [{ from: crashed, to: agreed-leader, within: 1s }] }");
         assertThat(sim("sweep", file.toString(), "--seeds", "0..1", "--quiet", "--out", results.toString()))
-                .isZero();
+                .isEqualTo(2);
         assertThat(out.toString()).contains("2 runs, 0 failed, 2 with an expectation NOT CHECKED");
     }
 
@@ -307,11 +306,11 @@ class SimCommandTest extends CommandTest {
                         folder.resolve("idle.yaml"), "until: 1s\nfaults: [{ match: VOTE, do: duplicate }]\n")
                 .toString();
 
-        assertThat(sim("sweep", file, "--strict", "--seeds=1..2", "--out=" + folder, "--vary=safety=classic,leased"))
+        assertThat(sim("sweep", file, "--seeds=1..2", "--out=" + folder, "--vary=safety=classic,leased"))
                 .isZero();
         assertThat(out.toString()).doesNotContain("NOT CHECKED");
-        assertThat(sim("sweep", file, "--strict", "--seeds=1..2", "--out=" + folder, "--vary=faults.0.match=VOTE,VOTR"))
-                .isOne();
+        assertThat(sim("sweep", file, "--seeds=1..2", "--out=" + folder, "--vary=faults.0.match=VOTE,VOTR"))
+                .isEqualTo(2);
         assertThat(out.toString()).containsOnlyOnce("NOT CHECKED in any run: ").contains("no VOTR was sent");
     }
 
@@ -344,8 +343,7 @@ class SimCommandTest extends CommandTest {
                 .isOne();
         assertThat(sim("explore", file, "--strategy=pct", "--failures=" + folder))
                 .isOne();
-        assertThat(sim("sweep", file, "--strict", "--seeds=1..2", "--out=" + folder))
-                .isZero();
+        assertThat(sim("sweep", file, "--seeds=1..2", "--out=" + folder)).isZero();
         assertThat(out.toString()).contains("VIOLATED: one-leader", "2 passed with a finding");
     }
 }

@@ -30,7 +30,7 @@ class SweepCommandTest extends CommandTest {
                 "--seeds",
                 "1..5",
                 "--set",
-                "until=1s",
+                "until=4s",
                 "--out",
                 directory.toString());
         assertThat(err.toString()).isEmpty();
@@ -61,7 +61,7 @@ class SweepCommandTest extends CommandTest {
     @Test
     void decimalCommaIsNamedAndResultsAreNoShards() throws IOException {
         String[] words = {
-            "sweep", "heartbeats", "--vary=network.loss=0,5%", "--seeds=1..1", "--set=until=1s", "--out=" + directory
+            "sweep", "heartbeats", "--vary=network.loss=0,5%", "--seeds=1..1", "--set=until=4s", "--out=" + directory
         };
         assertThat(sim(words)).isZero();
         assertThat(err.toString()).contains("network.loss takes the values 0 and 5%; if you mean 0.5%, write it");

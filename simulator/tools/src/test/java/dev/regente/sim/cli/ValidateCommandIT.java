@@ -156,7 +156,7 @@ class ValidateCommandIT extends CommandTest {
                         Launcher.class.getName(),
                         "validate",
                         "principal-returns",
-                        "--set=until=1s",
+                        "--set=until=1s", "--set=faults=[]",
                         "--mapping=" + mapping)
                 .redirectErrorStream(true)
                 .start();
@@ -193,7 +193,7 @@ class ValidateCommandIT extends CommandTest {
                 ====
                 """);
         Files.writeString(folder.resolve("Wrong.cfg"), "");
-        assertThat(sim("validate", "principal-returns", "--set=until=1s", "--mapping=" + mapping))
+        assertThat(sim("validate", "principal-returns", "--set=until=1s", "--set=faults=[]", "--mapping=" + mapping))
                 .isEqualTo(2);
         assertThat(err.toString()).contains("TLC has reached no verdict", "noSuchField");
         assertThat(out.toString()).isEmpty();

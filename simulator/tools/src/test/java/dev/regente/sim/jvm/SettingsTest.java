@@ -193,7 +193,16 @@ class SettingsTest {
         ScenarioSource source = new ScenarioSource("test", "cluster: { " + cluster + " }\n");
         List<ScenarioSetting> given =
                 Stream.of(settings).map(ScenarioSetting::parse).toList();
-        return source.findIgnoredSettings(source.scenario(given), given);
+        return listRefusals(source, given);
+    }
+
+    private static List<String> listRefusals(ScenarioSource source, List<ScenarioSetting> given) {
+        try {
+            source.checkedScenario(given);
+            return List.of();
+        } catch (ScenarioException e) {
+            return e.getMessage().lines().toList();
+        }
     }
 
     @Test
@@ -201,7 +210,7 @@ class SettingsTest {
         ScenarioSource two =
                 new ScenarioSource("two", "network:\n  latency: { exponential: 9ms, uniform: [1ms, 5ms] }");
         assertThat(two.scenario()).isEqualTo(ScenarioYaml.read("one", "network: { latency: { uniform: [1ms, 5ms] } }"));
-        assertThat(two.findIgnoredSettings(two.scenario(), List.of()))
+        assertThat(listRefusals(two, List.of()))
                 .singleElement()
                 .asString()
                 .startsWith("two, line 2, column 14: \"exponential\" is ignored");
@@ -209,20 +218,19 @@ class SettingsTest {
                 .containsExactly("network.latency.uniform is ignored, because a later setting replaces it");
     }
 
-    /** A researcher who sets a lease must not believe that an algorithm without leases has one. */
+    /** A researcher who sets a level must not believe that an algorithm without levels has it. */
     @Test
     void settingsThatAnAlgorithmDoesNotKnowAreNamed() {
         List<String> names = AlgorithmCatalog.listBuiltInAlgorithms().stream()
                 .map(SimulatedAlgorithm::name)
                 .toList();
-        for (String setting : List.of("safety: leased", "lease: 1s", "preemption: manual", "without: [quarantine]")) {
+        for (String setting : List.of("safety: leased", "preemption: manual", "without: [quarantine]")) {
             String key = setting.substring(0, setting.indexOf(':'));
             for (String name : names) {
                 assertThat(ignored("algorithm: " + name + ", " + setting))
                         .singleElement()
                         .asString()
-                        .startsWith(name + " ignores \"" + key)
-                        .contains("only the algorithms bully, ring, random and database");
+                        .startsWith("cluster." + key + " has no effect with algorithm: " + name);
             }
             assertThat(ignored("algorithm: dkr", setting.replace(": ", "="))).hasSize(1);
             assertThat(ignored(setting)).isEmpty();

@@ -32,7 +32,7 @@ public record ExplorationCoverage(Expect.Goals checked, List<String> unchecked, 
     static final ExplorationCoverage NONE = new ExplorationCoverage(Expect.Goals.NONE, List.of(), List.of());
 
     private static final List<String> UNUSED =
-            List.of("until", "warm-up", "network", "clocks", "storage", "faults", "workload", "sweep");
+            List.of("until", "warm-up", "stop", "network", "clocks", "storage", "faults", "workload", "sweep");
 
     /**
      * Determines what an exploration within the given bounds covers. Only expectations that satisfy {@code wanted} are

@@ -90,7 +90,11 @@ public record ExploreTarget(
         }
         boolean file = Files.isRegularFile(Path.of(name));
         return createForScenario(
-                source, source.scenario(), file ? source.text().lines().toList() : List.of(), bounds, wanted);
+                source,
+                source.checkedScenario(List.of()),
+                file ? source.text().lines().toList() : List.of(),
+                bounds,
+                wanted);
     }
 
     /** Returns the file that a name of the form {@code RUN-FILE@TIME} refers to; empty for any other name. */
