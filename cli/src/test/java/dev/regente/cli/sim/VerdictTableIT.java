@@ -96,7 +96,10 @@ class VerdictTableIT {
         assertThat(output)
                 .contains(
                         switch (row.verdict()) {
-                            case PASSES -> row.isIdle() || row.isExcused() || output.contains("not judged: L1 (") ? "what was checked held" : "all held";
+                            case PASSES ->
+                                row.isIdle() || row.isExcused() || output.contains("not judged: L1 (")
+                                        ? "what was checked held"
+                                        : "all held";
                             case FAILS -> "NOT AS EXPECTED: ";
                             case REFUSED -> " cannot be checked: ";
                         });

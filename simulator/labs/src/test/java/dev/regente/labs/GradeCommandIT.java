@@ -144,6 +144,18 @@ class GradeCommandIT {
     }
 
     @Test
+    void loopThatPrintsFailsItsTest() throws IOException {
+        addSubmission(
+                "ana/Ring.java",
+                SOLUTION.replaceFirst(
+                        "host.send\\(next, new Election\\(own\\)\\);", "while (sent) { System.out.println(own); }"));
+        assertThat(grade()).as("%s", out).isZero();
+        try (Stream<Path> pages = Files.list(directory.resolve("out/feedback"))) {
+            assertThat(pages.findFirst().orElseThrow()).content().contains("an endless loop", "Ring.java");
+        }
+    }
+
+    @Test
     void missingFilesAreNamedBeforeGradingBegins() throws IOException {
         addSubmission("ana/Ring.java", SOLUTION);
         for (String option : new String[] {"--sheet", "--secret"}) {
@@ -302,7 +314,8 @@ class GradeCommandIT {
         try (Stream<Path> files = Files.walk(directory.resolve("out"))) {
             assertThat(files.filter(Files::isRegularFile)
                             .map(file -> file.toString().toLowerCase(Locale.ROOT)))
-                    .hasSize(5).doesNotHaveDuplicates();
+                    .hasSize(5)
+                    .doesNotHaveDuplicates();
         }
     }
 }

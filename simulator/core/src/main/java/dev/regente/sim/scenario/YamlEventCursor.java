@@ -10,6 +10,7 @@ import org.yaml.snakeyaml.reader.StreamReader;
  * and maps.
  */
 final class YamlEventCursor {
+    final YamlAnchors anchors = new YamlAnchors();
     private final ParserImpl parser;
     private Event current;
 

@@ -32,7 +32,7 @@ class ScenarioKeysTest {
     private static final List<String> BASES = Stream.concat(
                     Stream.of(
                             "{ name: a, system: election, seed: 1, until: 9s, warm-up: 0, cluster: {}, network: {}, clocks: {},"
-                                    + " storage: {}, workload: {}, expect: {}, sweep: {}, stop: { when: up(3) } }",
+                                    + " storage: {}, workload: {}, expect: {}, sweep: {}, stop: { when: no-leader } }",
                             "network: { latency: { uniform: [1ms, 5ms] }, regions: { eu: [1, 2], us: 3 }, between: { eu--us: { uniform: [1ms, 5ms] } } }",
                             "{ network: { latency: { normal: { mean: 5ms, deviation: 1ms } } }, storage: { sync: { pareto: { least: 1ms, shape: 1.5 } } } }",
                             "{ network: { latency: { pareto: { least: 1ms, shape: 1.5 } } }, storage: { sync: { normal: { mean: 5ms, deviation: 1ms } } } }",
@@ -40,7 +40,6 @@ class ScenarioKeysTest {
                             "faults: [{ at: 1s, partition: [[1], [2]], heal: 9s }]",
                             "{ cluster: { nodes: 5 }, network: { topology: { random: 4 } } }",
                             "faults: [{ when: up(3), crash: 1 }]",
-                            
                             "faults: [{ at: { uniform: [1s, 2s] }, crash: 1 }]",
                             "faults: [{ every: { uniform: [1s, 2s] }, lasting: { uniform: [1s, 2s] }, pick: all, until: 9s }]"),
                     FaultFormat.listHomes().map(KeyAdvice.Row::example))

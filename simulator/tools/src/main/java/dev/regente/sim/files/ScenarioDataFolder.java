@@ -25,8 +25,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * scenario use the same data. Thread-safe.
  */
 public final class ScenarioDataFolder implements DataFiles {
-    private static final int MAX_BYTES = 100_000_000;
-    private static final int MAX_LINES = 2_000_000;
+    private static final int MAX_BYTES = 25_000_000;
+
+    /** This many times still fit into a scenario, which holds them when it is recorded. */
+    private static final int MAX_LINES = 250_000;
+
     private static final int LONGEST_LINE = 10_000;
 
     private final Path folder;

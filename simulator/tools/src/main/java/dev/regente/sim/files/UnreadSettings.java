@@ -20,9 +20,9 @@ public final class UnreadSettings {
     public static final List<String> OF_LEASES = List.of("cluster.lease", "cluster.max-clock-drift");
 
     /** The checks of an election read these times even if its algorithm has no timers. */
-private static final List<String> OF_CHECKS = List.of("cluster.heartbeat", "cluster.timeout");
+    private static final List<String> OF_CHECKS = List.of("cluster.heartbeat", "cluster.timeout");
 
-private static final String SAFETY = "cluster.safety";
+    private static final String SAFETY = "cluster.safety";
     private static final List<String> ENTRIES = List.of(
             LibrarySettings.ROLES,
             LibrarySettings.PRIORITIES,
@@ -93,7 +93,10 @@ private static final String SAFETY = "cluster.safety";
             return true;
         }
         boolean isOfChecks = scenario.system().equals("election") && OF_CHECKS.contains(key);
-return key.startsWith(OptionalKeys.ENTRY) || (!OF_LEASES.contains(key) && !isOfChecks && !ScenarioFormat.findNonDefaultKeys(scenario, List.of(key))
+        return key.startsWith(OptionalKeys.ENTRY)
+                || (!OF_LEASES.contains(key)
+                        && !isOfChecks
+                        && !ScenarioFormat.findNonDefaultKeys(scenario, List.of(key))
                                 .isEmpty());
     }
 

@@ -193,7 +193,7 @@ class SimCommandTest extends CommandTest {
                                 + " key until),"
                                 + " before the fault was due");
         assertThat(sim("run", file.toString(), "--json", json.toString())).isEqualTo(2);
-JsonNode missed = new ObjectMapper().readTree(json.toFile()).get("missedFaults");
+        JsonNode missed = new ObjectMapper().readTree(json.toFile()).get("missedFaults");
         assertThat(missed).hasSize(3);
         assertThat(missed.at("/0/fault").asText()).isEqualTo("{ when: elected(2), crash: 3 }");
         assertThat(missed.at("/0/why").asText()).isEqualTo("elected(2) never came true");

@@ -156,7 +156,8 @@ class ValidateCommandIT extends CommandTest {
                         Launcher.class.getName(),
                         "validate",
                         "principal-returns",
-                        "--set=until=1s", "--set=faults=[]",
+                        "--set=until=1s",
+                        "--set=faults=[]",
                         "--mapping=" + mapping)
                 .redirectErrorStream(true)
                 .start();

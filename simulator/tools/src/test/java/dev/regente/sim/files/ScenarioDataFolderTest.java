@@ -167,8 +167,8 @@ class ScenarioDataFolderTest {
 
     @Test
     void tooManyAndTooLongLinesAreRefused() {
-        assertThatThrownBy(() -> ScenarioDataFolder.checkSize("x", "\n".repeat(2_000_001)))
-                .hasMessageStartingWith("x has more than 2000000 lines");
+        assertThatThrownBy(() -> ScenarioDataFolder.checkSize("x", "\n".repeat(250_001)))
+                .hasMessageStartingWith("x has more than 250000 lines");
         assertThatThrownBy(() -> ScenarioDataFolder.checkSize("x", "1 2\n" + " ".repeat(10_001)))
                 .hasMessageStartingWith("x, line 2: this line has more than 10000 characters");
     }
@@ -241,10 +241,11 @@ class ScenarioDataFolderTest {
         assertThatThrownBy(
                         () -> source.scenario(List.of(ScenarioSetting.parse("network.latency={ measured: none.csv }"))))
                 .hasMessageContaining("there is no file \"none.csv\" in " + folder);
-        byte[] many = "1.2345 ms\n".repeat(400_000).getBytes(StandardCharsets.UTF_8);
+        byte[] many = "1.2345 ms\n".repeat(200_000).getBytes(StandardCharsets.UTF_8);
         Files.write(folder.resolve("many.csv"), many);
-        assertThatThrownBy(
-                        () -> source.scenario(List.of(ScenarioSetting.parse("network.latency={ measured: many.csv }"))))
+        assertThatThrownBy(() -> source.scenario(List.of(
+                        ScenarioSetting.parse("network.latency={ measured: many.csv }"),
+                        ScenarioSetting.parse("storage.sync={ measured: many.csv }"))))
                 .hasMessageContaining("characters with the content of many.csv, and at most 4000000 are possible");
     }
 }
