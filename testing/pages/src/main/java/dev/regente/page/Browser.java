@@ -226,6 +226,23 @@ public final class Browser {
         switchTab();
     }
 
+    /** Runs a job in a new, empty tab, closes that tab, and returns the job's result. */
+    public <T> T inNewTab(Supplier<T> job) {
+        String present = driver.getWindowHandle();
+        driver.switchTo().newWindow(WindowType.TAB);
+        try {
+            return job.get();
+        } finally {
+            driver.close();
+            driver.switchTo().window(present);
+        }
+    }
+
+    /** Presses the browser's reload button. */
+    public void reload() {
+        driver.navigate().refresh();
+    }
+
     /** Switches to the next of the open tabs. */
     public void switchTab() {
         List<String> tabs = List.copyOf(driver.getWindowHandles());

@@ -264,12 +264,43 @@ public final class InteractiveRun {
      * later moves are discarded.
      */
     public void rewindToEvent(long event) {
+        requireEvent(event);
+        saveUndoPoint();
+        rewindTo(pointAfterEvent(event));
+    }
+
+    /**
+     * Goes back to the moment {@code nanos}, which lies between the given event and the next, so that the next move
+     * happens at that moment. Moves that the user made until then are kept.
+     */
+    void rewindToMoment(long event, long nanos) {
+        requireEvent(event);
+        List<Move> kept = new ArrayList<>(pointAfterEvent(event).moves());
+        for (Move move : moves().subList(kept.size(), moves().size())) {
+            boolean isWithoutEvent =
+                    switch (move.action()) {
+                        case WAIT -> move.what() <= nanos;
+                        case DELAY, JOIN, LEAVE -> true;
+                        default -> false;
+                    };
+            if (move.atEvents() > event + 1 || !isWithoutEvent) {
+                break;
+            }
+            kept.add(move);
+        }
+        saveUndoPoint();
+        rewindTo(new RunPosition(event + 1, kept));
+        long moment = Math.min(nanos, scenario.untilNanos());
+        if (moment > simulation().now()) {
+            execution.apply(new Move(simulation().events(), Move.Action.WAIT, moment, 0));
+        }
+    }
+
+    private void requireEvent(long event) {
         if (event < 0 || event >= simulation().events()) {
             throw new IllegalArgumentException("there is no event " + event + "; the run has had "
                     + simulation().events() + " events, numbered from 0");
         }
-        saveUndoPoint();
-        rewindTo(pointAfterEvent(event));
     }
 
     /**

@@ -83,7 +83,9 @@ public final class InteractiveRunSession {
      * <li>{@code seed}: optional; replaces the scenario's seed
      * <li>{@code choices}: optional; the user's earlier {@link Move moves} in their text form, which are applied again
      * <li>{@code at}: optional; the virtual time up to which to run, in nanoseconds
-     * <li>{@code run}: the text of a recorded run, to be opened instead of all the above
+     * <li>{@code run}: the text of a recorded run, to be opened instead of all the above; {@code choices} replace
+     * its moves
+     * <li>{@code shared}: whether {@code yaml} comes from a link or a saved page, which an earlier release may have made
      * <li>{@code brief}: whether to leave the nodes' states out of the trace
      * </ul>
      */
@@ -94,31 +96,26 @@ public final class InteractiveRunSession {
         List<String> warnings = List.of();
         if (ask.has("run")) {
             RunFile recorded = RunFile.parse(ask.get("run").text());
-            opened = InteractiveRun.of(recorded, brief);
-            warnings = describeDifference(recorded, opened.finishAndRecord());
+            opened = InteractiveRun.of(ask.has("choices") ? recorded.withMoves(readMoves(ask)) : recorded, brief);
+            if (!ask.has("choices")) {
+                warnings = describeDifference(recorded, opened.finishAndRecord());
+            }
         } else {
             if (!ask.has("yaml")) {
                 throw new ScenarioException(
                         "the request must contain a scenario (\"yaml\") or a recorded run (\"run\")");
             }
-            Scenario scenario =
-                    ScenarioYaml.read("the scenario", ask.get("yaml").text());
-            YamlTree written = YamlTree.parse("the scenario", ask.get("yaml").text());
+            String yaml = ask.get("yaml").text();
+            Scenario scenario = ask.get("shared", false, Boolean::valueOf)
+                    ? ScenarioYaml.readRecorded("the scenario", List.of(yaml))
+                    : ScenarioYaml.read("the scenario", yaml);
+            YamlTree written = YamlTree.parse("the scenario", yaml);
             ScenarioFormat.requireKnownAlgorithm(written);
             warnings = ScenarioFormat.findUnusedValues(written, List.of());
             if (ask.has("seed")) {
                 scenario = scenario.withSeed(ask.get("seed").parseAs(Long::valueOf));
             }
-            List<YamlTree> choices = ask.has("choices") ? ask.get("choices").items() : List.of();
-            if (choices.size() > MAX_MOVES) {
-                throw new IllegalArgumentException("the request has " + choices.size()
-                        + " manual steps (\"choices\"), but the limit is " + MAX_MOVES);
-            }
-            opened = new InteractiveRun(
-                    scenario,
-                    choices.stream().map(each -> each.parseAs(Move::parse)).toList(),
-                    ask.get("at", 0L, Long::valueOf),
-                    brief);
+            opened = new InteractiveRun(scenario, readMoves(ask), ask.get("at", 0L, Long::valueOf), brief);
         }
         run = opened;
         sentLength = 0;
@@ -126,6 +123,15 @@ public final class InteractiveRunSession {
         return buildStateJson(0, true)
                 .with("warning", warnings.isEmpty() ? null : warnings.get(0))
                 .toString();
+    }
+
+    private static List<Move> readMoves(YamlTree ask) {
+        List<YamlTree> choices = ask.has("choices") ? ask.get("choices").items() : List.of();
+        if (choices.size() > MAX_MOVES) {
+            throw new IllegalArgumentException(
+                    "the request has " + choices.size() + " manual steps (\"choices\"), but the limit is " + MAX_MOVES);
+        }
+        return choices.stream().map(each -> each.parseAs(Move::parse)).toList();
     }
 
     /** Returns a warning if the replay is another run than the recorded one. */
@@ -146,6 +152,8 @@ public final class InteractiveRunSession {
      *
      * <ul>
      * <li>{@code do}: the name of the action; {@code what} and {@code other} are its arguments
+     * <li>{@code at}: for the action {@code branch}, a time in nanoseconds between the event {@code what} and the next,
+     * at which the next move happens
      * <li>{@code all}: a list of actions to perform instead of a single one; a later undo reverts them together
      * <li>{@code version}: if present, the action is applied only if the run still has this version
      * <li>{@code have}: how many characters of the trace the page already has. The page must keep as many characters as
@@ -213,10 +221,17 @@ public final class InteractiveRunSession {
             case "next" -> run.advanceByEvents(clamp(1, what, MAX_STEPS));
             case "pass" -> run.advanceByTime(clamp(0, what, HOUR_MILLIS) * MILLI);
             case "undo" -> run.undo();
-            case "branch" -> run.rewindToEvent(what);
+            case "branch" -> {
+                if (ask.has("at")) {
+                    run.rewindToMoment(what, ask.get("at").parseAs(Long::valueOf));
+                } else {
+                    run.rewindToEvent(what);
+                }
+            }
             default -> {
                 Move.Action move = Stream.of(Move.Action.values())
-                        .filter(each -> each.toString().equals(action))
+                        .filter(each ->
+                                each != Move.Action.WAIT && each.toString().equals(action))
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException("unknown action \"" + action + "\""));
                 run.applyMove(move, move.isOfEvent() ? what : requireNode(what), readSecondArgument(move, what, ask));

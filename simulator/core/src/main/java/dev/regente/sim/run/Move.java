@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * form {@code 12 happen 345} means: after 12 events, execute the waiting event with the id 345.
  *
  * @param atEvents the number of events after which the move is applied
- * @param what the id of the waiting event, or the number of the node, to which the action applies
+ * @param what the id of the waiting event, or the number of the node, to which the action applies; for {@link
+ *     Action#WAIT}, the virtual time in nanoseconds
  * @param other the node at the other end of the link, or a duration in nanoseconds, or 0 if the action needs neither
  */
 public record Move(long atEvents, Action action, long what, long other) {
@@ -44,7 +45,9 @@ public record Move(long atEvents, Action action, long what, long other) {
         /** A node becomes a voter. */
         JOIN,
         /** A node stops being a voter. */
-        LEAVE;
+        LEAVE,
+        /** The clock advances to a moment between two events, so that the next move happens then. */
+        WAIT;
 
         /** Returns whether this action applies to a waiting event, as opposed to a node. */
         public boolean isOfEvent() {
@@ -79,6 +82,7 @@ public record Move(long atEvents, Action action, long what, long other) {
                 removeAllCuts(simulation, toNodeId(other), toNodeId(what));
             }
             case JOIN, LEAVE -> changeVoters(simulation, system);
+            case WAIT -> simulation.idleUntil(what);
         }
     }
 

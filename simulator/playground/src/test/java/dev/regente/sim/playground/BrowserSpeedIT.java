@@ -44,8 +44,8 @@ class BrowserSpeedIT {
         for (int nodes = 100; nodes <= 500 && share > 0.9; nodes += 100) {
             browser.open(page.toUri().toString());
             browser.await("!!window.playground && playground.ready");
-            browser.evaluate("(page => { page.setup.chosen.nodes = " + nodes
-                    + "; window.opened = page.open({yaml: page.setup.yaml()}).then(() => { window.isOpen = true; }); })"
+            browser.evaluate("(page => { window.opened = page.open({yaml: Setup.own({nodes: " + nodes
+                    + "})}).then(() => { window.isOpen = true; }); })"
                     + "(playground.page)");
             browser.await("window.isOpen && playground.page.run.film.nodes.length === " + nodes);
             browser.evaluate("playground.page.play(true)");

@@ -3,9 +3,6 @@ package dev.regente.sim.playground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.files.BundledScenarios;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -21,21 +18,15 @@ import org.openqa.selenium.Keys;
  * Checks that the playground stays responsive, shows only true statements and fits the screen, whatever a visitor does.
  */
 class NeverMisleadsIT extends PlaygroundFixture {
-    private void openWithRandomVisitor() throws IOException {
+    private void openWithRandomVisitor() {
         open(page());
         load("/random-visitor.js");
-    }
-
-    private void load(String resource) throws IOException {
-        try (InputStream script = NeverMisleadsIT.class.getResourceAsStream(resource)) {
-            browser.executeScript(new String(script.readAllBytes(), StandardCharsets.UTF_8));
-        }
     }
 
     /** A hang ends at the browser's limit for scripts. {@code -Dregente.seed=N} presses other controls. */
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // all scenarios take minutes, and each has the browser's limit
-    void randomControlsBreakNoScenario() throws IOException {
+    void randomControlsBreakNoScenario() {
         int presses = Boolean.getBoolean("regente.long") ? 40 : 3;
         Random seeds = new Random(Long.getLong("regente.seed", 1));
         browser.emulateViewport(700, 560); // a small picture is drawn faster
@@ -72,7 +63,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
     }
 
     @Test
-    void captionsAndThoughtsAreTrueAtEachMoment() throws IOException {
+    void captionsAndThoughtsAreTrueAtEachMoment() {
         openWithRandomVisitor();
         readAfterEach("leave 5; leave 1; crash 4");
         readAfterEach("leave 2; crash 5; join 2; restart 5");
@@ -91,6 +82,113 @@ class NeverMisleadsIT extends PlaygroundFixture {
                     .isEmpty();
             assertThat(browser.readText("#said")).isEmpty();
             showAt("page.run.film.end");
+        }
+    }
+
+    @Test
+    void onlyALeaseIsDrawnAsOne() {
+        open(page());
+        for (String level : List.of("classic", "tokens", "leased")) {
+            setOptionAndWait("level", level);
+            killAndPlay(5, 100);
+            assertThat(browser.evaluate("playground.page.nodesAt(playground.time)[4].arcs.map(arc => arc.lease)"))
+                    .as(level)
+                    .isEqualTo(level.equals("leased") ? List.of(true) : List.of());
+            playUntil("playground.leaders.join() === '4'");
+            assertThat(browser.evaluate("playground.page.nodesAt(playground.time)[3].arcs.some(arc => arc.lease)"))
+                    .as(level)
+                    .isEqualTo(level.equals("leased"));
+        }
+    }
+
+    private void killAndPlay(int node, int millis) {
+        browser.click("[data-node='" + node + "']");
+        choose("Kill it");
+        computeAhead(millis);
+        showAt("page.time + " + millis);
+    }
+
+    @Test
+    void captionSaysWhyNobodyCanLead() {
+        open(page());
+        killAndPlay(5, 100);
+        killAndPlay(4, 100);
+        assertThat(browser.readText("#caption")).contains("Watch how").doesNotContain("no majority");
+        killAndPlay(3, 12_000);
+        assertThat(browser.readText("#why")).contains("2 of 5 voters running is no majority: a leader needs 3.");
+        assertThat(browser.readText("#tries")).isEqualTo("Now start node 3 again.");
+        browser.saveScreenshot("no-majority");
+        browser.click("[data-node='3']");
+        choose("Start it again");
+        assertThat(browser.readText("#why")).doesNotContain("no majority");
+        playUntil("playground.leaders.length === 1");
+        browser.evaluate("playground.page.actions.cut([[1, 2], [1, 3]])");
+        playUntil("playground.leaders.length === 0");
+        assertThat(browser.readText("#why")).contains("No side has more than 2 of 5 voters");
+
+        setOptionAndWait("algorithm", "database");
+        killAndPlay(5, 3000);
+        assertThat(browser.readText("#caption")).contains("Without the database", "Now start node 5 again.");
+    }
+
+    @Test
+    void moveHappensAtTheMomentShown() {
+        open(page());
+        setOptionAndWait("level", "classic");
+        computeAhead(2500);
+        showAt("1897");
+        browser.click("[data-node='5']");
+        choose("Kill it");
+        assertThat(browser.evaluateLong("playground.page.story.find(each => each.kind === 'down').at"))
+                .isEqualTo(1_897_000_000L);
+        assertThat(browser.readText("#why")).startsWith("Node 5 crashes.");
+    }
+
+    @Test
+    void delayOutlastsAnotherMoveBeforeTheNextEvent() {
+        open(page());
+        playUntil("page.run.film.underWay(page.time).length > 0");
+        browser.evaluate(
+                "(page => page.actions.fates(page.run.film.underWay(page.time)[0])[1].how())(playground.page)");
+        killAndPlay(1, 0);
+        assertThat(browser.evaluate("playground.page.run.course.choices.map(each => each.split(' ')[1])"))
+                .isEqualTo(List.of("wait", "delay", "crash"));
+    }
+
+    /** The texts that their box cuts off, and the controls that leave the window. */
+    private Object cutLabels() {
+        browser.awaitFrame();
+        return browser.evaluate("""
+                [...document.querySelectorAll('h1, label span, button:not(.node), select, output, #book-said')].filter(each => {
+                  const box = each.getBoundingClientRect();
+                  if (!box.height) return false;
+                  const pen = document.createElement('canvas').getContext('2d'), style = getComputedStyle(each);
+                  pen.font = style.fontSize + ' ' + style.fontFamily;
+                  const needed = each.matches('select') ? pen.measureText(each.selectedOptions[0].text).width + 28 : each.scrollWidth;
+                  return needed > box.width + 1 || box.right > innerWidth;
+                }).map(each => each.name || each.textContent)""");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "pt"})
+    void projectorShowsEveryPanelAndWholeLabels(String language) {
+        browser.emulateViewport(1024, 768);
+        open(page() + "?lang=" + language);
+        browser.evaluate("playground.page.actions.change('kill', [{do: 'crash', what: 5}])");
+        playUntil("playground.leaders.join() === '4'");
+        browser.saveScreenshot("projector-" + language);
+        assertThat(List.of("#rule", "#terms", "#legend", "#story", "#stage", "#timeline"))
+                .allMatch(browser::isInsideWindow);
+        assertThat(cutLabels()).isEqualTo(List.of());
+        assertThat(browser.findAccessibilityViolations()).isEmpty();
+
+        browser.click("#to-textbook");
+        for (Object preset : (List<?>) browser.evaluate("Object.keys(Exercise.PRESETS)")) {
+            browser.click("#textbook [name=preset] option[value='" + preset + "']");
+            browser.await("!playground.page.textbook.busy");
+            browser.executeScript("Sharing.save = () => {}; playground.page.textbook.commands.scenario()");
+            browser.saveScreenshot("projector-" + preset + "-" + language);
+            assertThat(cutLabels()).as("%s", preset).isEqualTo(List.of());
         }
     }
 
@@ -138,7 +236,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
     /** In a ring and a star, whole and split, whichever node leads. Up to five nodes show all notes, but for a small star. */
     @ParameterizedTest
     @ValueSource(strings = {"en", "pt"})
-    void nothingOnTheStageCoversANote(String language) throws IOException {
+    void nothingOnTheStageCoversANote(String language) {
         open(page() + "?lang=" + language);
         load("/covered-notes.js");
         for (int[] size : new int[][] {{1280, 720}, {1920, 1080}, {375, 667}, {390, 844}, {667, 375}, {844, 390}}) {

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.page.Browser;
 import dev.regente.sim.cli.SimCommand;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -46,10 +50,30 @@ abstract class PlaygroundFixture {
     }
 
     void open(String url) {
+        browser.open("about:blank"); // the same address again would be a reload, which keeps the run
         browser.open(url);
+        awaitReady();
+    }
+
+    void awaitReady() {
         browser.await("!!window.playground && (playground.ready || !!playground.failed)");
         assertThat(browser.evaluate("playground.failed || null")).isNull();
         redraw();
+    }
+
+    /** Runs a script of the test resources on the page. */
+    void load(String resource) {
+        try (InputStream script = PlaygroundFixture.class.getResourceAsStream(resource)) {
+            browser.executeScript(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Makes the page keep in {@code saved} what it would hand to the browser: files by name, and copied text as {@code link}. */
+    void interceptSaving() {
+        browser.executeScript(
+                "window.saved = {}; Sharing.save = (name, text) => { saved[name] = text; }; Sharing.copy = text => { saved.link = text; }");
     }
 
     /** Brings the page up to date, as its next frame would. */
@@ -63,6 +87,12 @@ abstract class PlaygroundFixture {
                 "arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event('change', {bubbles: true}))",
                 browser.find("#setup [name=" + name + "]"),
                 value);
+    }
+
+    void setOptionAndWait(String name, String value) {
+        setOption(name, value);
+        browser.evaluate("playground.page.choosing");
+        redraw();
     }
 
     /** Pauses the picture, so that nothing moves before it is clicked. */
@@ -123,6 +153,17 @@ abstract class PlaygroundFixture {
         browser.click("[data-do='scenarios']");
         browser.click("[data-name='" + name + "']");
         browser.await("!document.querySelector('dialog[open]') && playground.page.run.course.over");
+        redraw();
+    }
+
+    /** Opens a file with the dialog of scenarios. */
+    void openFile(Path file) {
+        browser.click("[data-do='scenarios']");
+        browser.find("#scenarios input[type=file]").sendKeys(file.toString());
+        browser.await(
+                "!document.querySelector('dialog[open]')"
+                        + " || !['', playground.page.words.busy].includes(document.querySelector('#scenarios .bad').textContent)");
+        assertThat(browser.readText("dialog[open] .bad")).isEmpty();
         redraw();
     }
 

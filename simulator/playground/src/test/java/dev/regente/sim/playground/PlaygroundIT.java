@@ -429,7 +429,7 @@ class PlaygroundIT extends PlaygroundFixture {
             assertThat(browser.readText("h1")).isEqualTo("exercise 1");
             assertThat((String) browser.evaluate("Sharing.link({})")).startsWith(address + "#");
             browser.open(address + "?scenario=nothing&lang=en");
-            browser.awaitText("#loading", "there is no scenario nothing");
+            browser.awaitText("#said", "there is no scenario nothing");
             browser.ignoreErrors("404");
             assertThat(browser.drainConsoleErrors()).isEmpty();
         } finally {
@@ -460,7 +460,7 @@ class PlaygroundIT extends PlaygroundFixture {
             link = Base64.getUrlEncoder().withoutPadding().encodeToString(packed.toByteArray());
         }
         browser.open(page() + "?lang=en#" + link);
-        browser.awaitText("#loading", "more than 20 MB");
+        browser.awaitText("#said", "more than 20 MB");
     }
 
     /** A window must not choose from a state that it has not seen. */
@@ -487,7 +487,8 @@ class PlaygroundIT extends PlaygroundFixture {
             browser.click("[data-node='4']");
             choose("Kill it");
             browser.awaitText("#said", "another window");
-            browser.await("!playground.page.changing && playground.page.run.course.choices.length === 1");
+            browser.await(
+                    "!playground.page.changing && /^(\\d+ wait \\d+,)?\\d+ crash 5$/.test(playground.page.run.course.choices)");
             pause();
             assertThat(browser.drainConsoleErrors())
                     .as("the browser notes the refusal, and nothing else")

@@ -27,9 +27,7 @@ class TextbookIT extends PlaygroundFixture {
         open(page());
         browser.click("#to-textbook");
         settle();
-        // keeps what the page would hand to the browser
-        browser.executeScript(
-                "window.saved = {}; Sharing.save = (name, text) => { saved[name] = text; }; Sharing.copy = text => { saved.link = text; }");
+        interceptSaving();
     }
 
     private void act(String command) {
@@ -326,6 +324,50 @@ class TextbookIT extends PlaygroundFixture {
         assertThat(browser.evaluate("document.querySelector('#book-setup [name=ids]').value"))
                 .isEqualTo("1 2 f");
         assertThat(browser.evaluate("document.fullscreenElement")).isNull();
+    }
+
+    @Test
+    void spaceStepsAfterNodesWereChosenByKeyboard() {
+        enter();
+        typeIds("1 2 3 4 5");
+        for (int node : new int[] {5, 2}) {
+            browser.focus("#book-panel [data-node='" + node + "']");
+            browser.pressKeys(Keys.ENTER);
+            settle();
+        }
+        browser.pressKeys(Keys.SPACE, Keys.ARROW_RIGHT, Keys.SPACE);
+        browser.awaitText("#book-place", "Round 3 ");
+        assertThat(browser.evaluate("(({down, starters, later}) => [down, starters, later].join('|'))"
+                        + "(playground.page.textbook.exercise)"))
+                .isEqualTo("5|2|");
+    }
+
+    @Test
+    void laterEventsAreListedAndOutlastOtherSettings() {
+        enter();
+        select("preset", "second");
+        assertThat(browser.readText("#book-caption")).contains("At 3 ms, 3 crashes.");
+        select("algorithm", "coulouris");
+        select("wins", "smallest");
+        select("wins", "highest");
+        assertThat(browser.readText("#book-caption")).contains("At 3 ms, 3 crashes.");
+        select("algorithm", "bully");
+        act("last");
+        assertThat(browser.readText("#book-answer")).startsWith("Leader: 2;");
+    }
+
+    @Test
+    void reloadKeepsTheExerciseAndItsRound() {
+        enter();
+        typeIds("10 20 30");
+        clickNode(30);
+        clickNode(10);
+        act("next");
+        redraw();
+        String shown = browser.readText("#textbook");
+        browser.reload();
+        awaitReady();
+        assertThat(browser.readText("#textbook")).isEqualTo(shown).contains("10 sends ELECTION");
     }
 
     @Test

@@ -52,6 +52,7 @@ public final class PlaygroundPage {
             "playground-captions.js",
             "playground-challenges.js",
             "playground-sharing.js",
+            "playground-history.js",
             "timeline.js",
             "playground-setup.js",
             "playground-choices.js",

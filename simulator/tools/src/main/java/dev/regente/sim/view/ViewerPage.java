@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.GZIPOutputStream;
 
@@ -46,6 +47,10 @@ public final class ViewerPage implements AutoCloseable {
             "controls.js",
             "probe.js",
             "viewer.js");
+    /** An embedded viewer shows only the events of a simulated run, so it needs none of these. */
+    private static final Set<String> STORY_SCRIPTS =
+            Set.of("real-story.js", "film.js", "countdowns.js", "timeline.js", "story-player.js");
+
     private static final int LINE = 960;
 
     /** Each failed property test writes a page, and minifying would take half of the time. */
@@ -70,7 +75,7 @@ public final class ViewerPage implements AutoCloseable {
      */
     public void write(String title, Writer out) throws IOException {
         lines.close();
-        out.write(render(title, encodeBase64(packed)));
+        out.write(render(title, SCRIPTS, encodeBase64(packed)));
     }
 
     /** Encodes {@code content} as base64, split into lines that are short enough for text editors. */
@@ -80,12 +85,15 @@ public final class ViewerPage implements AutoCloseable {
 
     /** Returns the viewer without a trace, for embedding in another page that supplies the trace. */
     static String renderWithoutTrace() {
-        return render("", "");
+        return render(
+                "",
+                SCRIPTS.stream().filter(name -> !STORY_SCRIPTS.contains(name)).toList(),
+                "");
     }
 
-    private static String render(String title, String trace) {
+    private static String render(String title, List<String> names, String trace) {
         StringBuilder scripts = new StringBuilder();
-        SCRIPTS.forEach(name -> scripts.append(readMinifiedScript(name)).append('\n'));
+        names.forEach(name -> scripts.append(readMinifiedScript(name)).append('\n'));
         String html = readResource("viewer.html");
         // The trace comes last, so that it is never searched for placeholders.
         return fillTemplate(

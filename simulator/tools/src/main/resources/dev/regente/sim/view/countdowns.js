@@ -1,12 +1,12 @@
 /** The leases and timeouts of a run, and the row of its database. Times are milliseconds of the run. */
 class Countdowns {
-  /** Timers that are no timeout: they pace a node's own work, or repeat what its lease shows. */
-  static PACING = /^(HEARTBEAT|SEND|CHECK|PERIOD|PROBE|STABLE|RENEWAL|AT-RISK|LEAD-END|REGISTER-LOOK)$/;
+  /** A lead that is reported to last longer than this has no end. */
+  static ENDLESS = 1e11;
   /** There is room for this many arcs round a node. */
   static MOST = 2;
 
   constructor({safety}) {
-    this.leased = safety !== "tokens"; // without a lease, the end of a lead is only the leader's own timeout
+    this.leased = safety === "leased"; // without a lease, the end of a lead is only the leader's own timeout
     this.leases = new Map(); // by node, in the order of time: {at, from, until, term}; `until` is 0 once it was given up
     this.timers = new Map(); // by node, in the order of time: {at, running: [{name, from, until}]}
     this.parts = new Map(); // by node: the kernel whose timers are shown
@@ -24,7 +24,7 @@ class Countdowns {
     const crashed = e.kind === "crashed" || e.kind === "stopped", until = e.leadUntil / 1e6;
     // a crash ends no lease: the others must wait it out
     const ends = crashed ? !this.leased : (e.notices || []).some(notice => notice.startsWith("Revoked["));
-    if (until) leases.push({at, from: lease?.until === until ? lease.from : at, until, term: this.terms.get(e.node)});
+    if (until && until < Countdowns.ENDLESS) leases.push({at, from: lease?.until === until ? lease.from : at, until, term: this.terms.get(e.node)});
     else if (ends && lease) leases.push({...lease, at, until: 0});
     if (crashed) timers.push({at, running: []});
     else if (e.timers && e.part === this.parts.get(e.node)) timers.push({at, running: Countdowns.timeouts(e.timers, timers.at(-1)?.running || [], at)});
@@ -36,7 +36,7 @@ class Countdowns {
 
   /** Returns the timeouts among the timers of an event, the earliest first. One whose end is unchanged keeps its beginning. */
   static timeouts(timers, before, at) {
-    return Object.entries(timers).filter(([name]) => !Countdowns.PACING.test(name))
+    return Object.entries(timers).filter(([name]) => !RunTrace.PACING.test(name))
       .map(([name, due]) => before.find(each => each.name === name && each.until === due / 1e6) || {name, from: at, until: due / 1e6})
       .sort((a, b) => a.until - b.until);
   }

@@ -83,7 +83,7 @@ class Film {
       this.nodes = line.nodes;
       this.countdowns = new Countdowns(line);
       this.database = line.algorithm === "database" && line.origin === "simulation" ? line.nodes.at(-1) : null; // the node that is one
-      for (const id of line.nodes) this.courses.set(id, [{at: -1, up: false, paused: false, role: "down", term: 0, leader: null, votes: !line.voters || line.voters.includes(id)}]);
+      for (const id of line.nodes) this.courses.set(id, [{at: -1, up: false, paused: false, role: "down", term: 0, leader: null, voters: line.voters || line.nodes, votes: !line.voters || line.voters.includes(id)}]);
     } else if (line.violation) this.found.push({at: line.at / 1e6, property: line.violation, detail: line.detail, finding: !!line.finding, event: line.event});
     else if (line.end !== undefined) {
       this.end = Math.max(line.end / 1e6, this.at[this.at.length - 1] || 0);
@@ -161,8 +161,8 @@ class Film {
     if (e.kind === "resumed") now.paused = false;
     if (e.role !== undefined) { now.role = e.role; now.term = e.term || 0; now.leader = e.leader ?? null; }
     const voters = Explained.voters(e);
-    if (voters) now.votes = voters.includes(e.node);
-    if (["up", "paused", "role", "term", "leader", "votes"].some(key => now[key] !== last[key])) course.push(now);
+    if (voters && String(voters) !== String(last.voters)) Object.assign(now, {voters, votes: voters.includes(e.node)});
+    if (["up", "paused", "role", "term", "leader", "voters"].some(key => now[key] !== last[key])) course.push(now);
     this.updateLeads(e, now, ranBefore ? course[0].at : at);
   }
 
@@ -224,7 +224,7 @@ class Film {
     return [type, node, ids && "[" + ids.replace(/[n ]/g, "") + "]"].filter(part => part).join(" ");
   }
 
-  /** Returns the state of a node: {up, paused, role, term, leader, votes, leads}. */
+  /** Returns the state of a node: {up, paused, role, term, leader, voters, votes, leads}. */
   node(id, time) {
     const course = this.courses.get(id), now = course[Math.max(0, Film.last(course, time))];
     return {...now, leads: now.up && now.role === "leader" && this.leaders(time).some(reign => reign.node === id)};

@@ -22,7 +22,7 @@ class Marks extends Layout {
     for (let p = a; p < b && budget > 0; p++) {
       const k = m.order[p];
       if (m.receive[k] >= 0 && m.receive[k] < this.lo) continue;
-      if (!this.passes(k) || this.causes && !(m.receive[k] >= 0 && this.causes[m.receive[k]])) continue;
+      if (!this.passes(k) || this.causes && !this.missed.has(k) && !(m.receive[k] >= 0 && this.causes[m.receive[k]])) continue;
       if (coarse) { // zoomed out: one arrow for all equal messages that begin at the same place
         const column = Math.round((this.pos[Math.max(0, m.first[p])] - this.left) * this.scale / (t.quiet[m.type[k]] ? cell * 2.5 : cell));
         const lanes = t.nodes.length, key = ((column * lanes + this.row[m.from[k]]) * lanes + this.row[m.to[k]]) * 64 + (t.quiet[m.type[k]] ? 0 : 1 + (m.type[k] & 31)) * 2 + (m.receive[k] < 0 ? 1 : 0);

@@ -54,11 +54,14 @@ class Picture extends Marks {
     this.drawTogether(x);
     this.drawGaps(x, c);
     this.causes = this.past && this.selected >= 0 ? t.past(this.selected) : null;
+    this.missed = this.causes && t.missed(this.selected);
     if (this.causes) { // fades everything except the causes
       x.globalAlpha = 0.72;
       x.fillStyle = c.paper;
       x.fillRect(Picture.GUTTER, 0, this.w, this.h);
       x.globalAlpha = 1;
+      this.drawCuts(x, c, this.missed);
+      this.drawGaps(x, c, this.missed);
     }
     this.drawMessages(x, c);
     this.drawEvents(x, c);
@@ -111,12 +114,13 @@ class Picture extends Marks {
     for (const [text, px] of this.ticks) x.fillText(text, px, 10);
   }
 
-  drawCuts(x, c) {
+  /** Draws the partitions, or `only` those in a set. */
+  drawCuts(x, c, only) {
     const t = this.trace;
     let lastLabel = -1e9;
     for (const cut of t.cuts) {
       if (cut.from > this.hi) break;
-      if (cut.to < this.lo) continue;
+      if (cut.to < this.lo || only && !only.has(cut)) continue;
       const a = Math.max(Picture.GUTTER - 5, this.px(this.posOf(cut.from))), b = Math.min(this.w + 5, this.px(this.posOf(cut.to)));
       x.fillStyle = c.cut;
       x.fillRect(a, 22, Math.max(1.5, b - a), this.h - 22);
@@ -192,7 +196,7 @@ class Picture extends Marks {
     x.globalAlpha = 1;
   }
 
-  drawGaps(x, c) {
+  drawGaps(x, c, only) {
     for (const over of this.trace.expired) { // an expired lease: the band is empty
       if (over.from > this.hi) break;
       if (over.to < this.lo || this.row[over.lane] < 0) continue;
@@ -202,7 +206,7 @@ class Picture extends Marks {
     }
     for (const gap of this.trace.gaps) {
       if (gap.from > this.hi) break;
-      if (gap.to < this.lo || this.row[gap.lane] < 0) continue;
+      if (only && !only.has(gap) || gap.to < this.lo || this.row[gap.lane] < 0) continue;
       const a = Math.max(Picture.GUTTER - 10, this.px(this.posOf(gap.from))), b = Math.min(this.w + 10, this.px(this.posOf(gap.to)));
       const y = this.y(gap.lane);
       const high = Math.min(13, this.spacing * 0.36);

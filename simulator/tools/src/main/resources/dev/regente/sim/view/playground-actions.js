@@ -74,6 +74,7 @@ class ReaderActions {
   async change(what, actions) {
     const {playing} = this.page, {seen} = this.page.run.course;
     this.page.changing = true;
+    this.page.time = Math.round(this.page.time * 1e6) / 1e6; // the simulator counts whole nanoseconds
     const slow = setTimeout(() => this.page.say(this.page.words.busy), 300);
     try {
       await this.page.run.change(this.page.time, actions);
@@ -90,10 +91,14 @@ class ReaderActions {
   }
 
   async undo() {
-    const time = this.page.run.undo();
-    if (time === null) return;
-    this.page.time = time;
+    const step = this.page.run.undo();
+    if (!step) return;
+    this.page.time = step.time;
     this.page.told = -1;
+    if (!step.opened) return;
+    this.panel.close();
+    this.page.say("");
+    this.page.begin();
   }
 
   returnTo(course) {

@@ -16,6 +16,18 @@ const Captions = {
     return [caption.kind === "leads" ? "" : caption.text + ".", caption.why].filter(each => each).join(" "); // the headline names the leader
   },
 
+  /** Says what keeps every running node from leading: no majority of the voters that it knows, or no database. */
+  obstacle(film, time) {
+    const words = Words.get("playground"), running = film.nodes.map(id => ({...film.node(id, time), id})).filter(node => node.up);
+    if (film.database) return running.some(node => node.id === film.database) ? "" : words.noDatabase;
+    if (!Story.needsMajority(film.head) || !running.length) return "";
+    const groups = Stage.groups(running, film.cutsAt(time));
+    const counts = running.map(({id, voters}) => [groups.find(group => group.includes(id)).filter(each => voters.includes(each)).length, voters.length]);
+    if (counts.some(([reached, all]) => 2 * reached > all)) return "";
+    const [most, all] = counts.sort((a, b) => b[0] - a[0])[0];
+    return Words.fill(groups.length > 1 ? words.splitVoters : words.fewVoters, [most, all, Math.floor(all / 2) + 1]);
+  },
+
   holds({kind, nodes: ids, until}, film, time) {
     const nodes = ids.map(id => film.node(id, time)), seeking = nodes.every(node => node.up && node.role === "seeking");
     switch (kind) {

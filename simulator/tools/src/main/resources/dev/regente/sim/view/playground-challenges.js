@@ -19,7 +19,7 @@ class Challenge {
 
   /** Returns the number of the reader's moves. The links that one line cuts are one move: they follow each other without a pause. */
   static moves(choices) {
-    const parts = choices.map(choice => choice.split(" "));
+    const parts = choices.map(choice => choice.split(" ")).filter(([, what]) => what !== "wait");
     return parts.filter(([at, what], k) => !(k > 0 && ["cut", "heal"].includes(what) && parts[k - 1][1] === what && at - parts[k - 1][0] <= 2)).length;
   }
 

@@ -40,13 +40,14 @@ class PlaygroundDialogs {
     const words = Words.get("playground"), dialog = this.begin("scenarios", words.scenariosTitle);
     const open = async request => {
       told.textContent = words.busy;
-      try { await this.page.open(request); dialog.close(); } catch (error) {
+      try { await this.page.open(await request); dialog.close(); } catch (error) {
         told.replaceChildren(...error.message.split("\n").map(line => Inspector.el("span", "", line)));
         told.scrollIntoView({block: "nearest"});
       }
     };
     dialog.append(Inspector.el("h3", "", words.begin));
     const cards = Inspector.el("div", "cards");
+    this.button(cards, words.own, () => open({yaml: Setup.own()}), words.ownText).dataset.name = "own";
     for (const name in words.stories) {
       if (Object.hasOwn(this.bundled, name)) this.button(cards, words.stories[name][0], () => open({yaml: this.bundled[name], whole: true, time: PlaygroundDialogs.BEGIN[name]}), words.stories[name][1]).dataset.name = name;
     }
@@ -61,13 +62,11 @@ class PlaygroundDialogs {
     area.setAttribute("aria-label", words.paste);
     area.spellcheck = false;
     told.setAttribute("role", "alert");
-    this.button(row, words.open, async () => {
-      try { open(await Sharing.read(area.value)); } catch (error) { told.textContent = error instanceof RangeError ? error.message : words.unreadable; }
-    }).id = "open";
+    this.button(row, words.open, () => open(Sharing.read(area.value))).id = "open";
     const file = Inspector.el("input");
     file.type = "file";
     file.hidden = true;
-    file.addEventListener("change", async () => { if (file.files[0]) open(await Sharing.read(await file.files[0].text())); });
+    file.addEventListener("change", () => { if (file.files[0]) open(file.files[0].text().then(Sharing.read)); });
     this.button(row, words.file, () => file.click());
     dialog.append(cards, Inspector.el("h3", "", words.challengesTitle), tasks, heading, every, Inspector.el("h3", "", words.paste), area, told, row, file);
     this.show(dialog);

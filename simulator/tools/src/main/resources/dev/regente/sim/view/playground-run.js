@@ -6,6 +6,8 @@ class Run {
   /** The milliseconds of the run that are computed in advance. */
   static AHEAD = 1500;
   static MAX_COURSES = 3;
+  /** The steps of Undo that outlast the opening of another run. */
+  static KEPT_STEPS = 30;
 
   constructor(engine) {
     this.engine = engine;
@@ -18,26 +20,36 @@ class Run {
 
   get film() { return this.course.film; }
 
-  /** Opens another run. With `whole` it is computed to its end in advance. Unless it `mayChallenge`, unmet expectations are no task. */
-  open(request, whole, mayChallenge) {
+  get setup() { return new Setup(this.course); }
+
+  /** Whether unmet expectations are a task. Another algorithm than that of a scenario need not meet them. */
+  static mayChallenge(varies) { return !varies || !!varies.challenge; }
+
+  /**
+   * Opens another run; null is that of the server. One that is `whole` is computed to its end in advance. With `leftAt`, Undo
+   * returns to that time of the present run.
+   */
+  open(request, leftAt) {
     return this.work(async () => {
-      const {yaml, choices} = request || {};
-      this.mayChallenge = mayChallenge;
-      this.challenge = mayChallenge && whole && !!choices && choices.length > 0 && await this.needsMoves(yaml);
-      const state = await (request ? this.engine.open({...request, brief: true}) : this.engine.run());
-      const course = {film: new Film(new Thoughts()), seen: 0, split: 0, prepared: -Infinity, warning: state.warning};
+      const {yaml, run, choices, time = 0, varies, check, shared} = request || {}, whole = !request || !!request.whole;
+      this.at = null; // also if the request fails half-way
+      const challenge = !!request?.challenge || Run.mayChallenge(varies) && whole && choices?.length > 0 && await this.needsMoves({yaml, run, shared});
+      const state = await (request ? this.engine.open({yaml, run, choices, shared, at: Math.round(time * 1e6), brief: true}) : this.engine.run());
+      if (leftAt !== undefined) this.undone = [...this.undone.slice(-Run.KEPT_STEPS), {course: this.course, time: leftAt, opened: {challenge: this.challenge}}];
+      else this.undone = this.undone.slice(0, this.undone.findLastIndex(step => step.opened) + 1);
+      const course = {film: new Film(new Thoughts()), seen: 0, split: 0, prepared: -Infinity, warning: state.warning, recording: run, varies, check};
       course.film.whole = whole;
+      this.challenge = challenge;
       this.take(course, state);
       this.courses = [course];
-      this.undone = [];
       this.at = course;
     });
   }
 
   /** Whether the expectations of a scenario hold only if the reader does something. */
-  async needsMoves(yaml) {
+  async needsMoves(scenario) {
     const film = new Film();
-    film.take(0, (await this.engine.open({yaml, brief: true, at: 3600e9})).trace);
+    film.take(0, (await this.engine.open({...scenario, choices: [], brief: true, at: 3600e9})).trace);
     return !!film.result && !film.result.held;
   }
 
@@ -50,7 +62,7 @@ class Run {
     course.changesMembers = state.changesMembers;
     if (state.yaml) course.yaml = state.yaml;
     course.film.setCuts(state.cuts);
-    if (this.mayChallenge && course.film.whole && !course.choices.length && course.film.result && !course.film.result.held) this.challenge = true;
+    if (Run.mayChallenge(course.varies) && course.film.whole && !course.choices.length && course.film.result && !course.film.result.held) this.challenge = true;
   }
 
   /** Brings the simulator to this course, if it is at another. */
@@ -60,7 +72,7 @@ class Run {
     this.at = course;
   }
 
-  request({yaml, choices, film}, brief) { return {yaml, choices, at: Math.round(film.end * 1e6), brief}; }
+  request({yaml, recording, choices, film}, brief) { return {yaml, run: recording, choices, at: Math.round(film.end * 1e6), brief}; }
 
   /** Returns the trace with the states of all nodes, which only the details need. */
   async whole() {
@@ -110,13 +122,13 @@ class Run {
         text = text.slice(0, state.from) + state.trace;
       };
       this.at = null;
-      const back = {do: "branch", what: Math.max(0, old.film.events(time) - 1)};
+      const back = Run.branch(old.film, time);
       if (typeof actions !== "function") await act(back, ...actions);
       else {
         await act(back);
         await act(...actions(state.waiting));
       }
-      const course = {film: new Film(new Thoughts()), seen: time, shown: time, changedAt: time, split: 0, prepared: -Infinity, yaml: old.yaml};
+      const course = {film: new Film(new Thoughts()), seen: time, shown: time, changedAt: time, split: 0, prepared: -Infinity, yaml: old.yaml, recording: old.recording, varies: old.varies};
       course.film.whole = old.film.whole;
       course.film.before = old.film.cuts.filter(each => each.at <= time);
       this.take(course, {...state, from: 0, trace: text});
@@ -130,13 +142,16 @@ class Run {
     });
   }
 
+  /** Returns the action that brings the simulator to a time. */
+  static branch(film, time) { return {do: "branch", what: Math.max(0, film.events(time) - 1), at: Math.round(time * 1e6)}; }
+
   /** Returns the pending events at a time, with their ids. */
   async waiting(time) {
     let waiting = [];
     await this.work(async () => {
       await this.reach(this.course);
       this.at = null;
-      ({waiting} = await this.engine.act({do: "branch", what: Math.max(0, this.film.events(time) - 1)}));
+      ({waiting} = await this.engine.act(Run.branch(this.film, time)));
     });
     return waiting;
   }
@@ -148,12 +163,12 @@ class Run {
     this.courses = [course, ...others];
   }
 
-  /** Undoes the last change and returns its time; null if there is none. */
+  /** Undoes the last change, or the opening of this run. Returns {time, opened}; nothing if there is no such step. */
   undo() {
     const last = this.undone.pop();
-    if (!last) return null;
-    this.courses = [last.course, ...this.courses.slice(1).filter(each => each !== last.course)];
-    return last.time;
+    if (last) this.courses = [last.course, ...last.opened ? [] : this.courses.slice(1).filter(each => each !== last.course)];
+    if (last?.opened) this.challenge = last.opened.challenge;
+    return last;
   }
 
   async work(job) {
@@ -162,6 +177,28 @@ class Run {
     return done;
   }
 
-  /** Returns all data needed to reproduce this run. */
-  shareable(time) { return {yaml: this.course.yaml, choices: this.course.choices, time: Math.round(time), whole: !!this.film.whole}; }
+  /** Returns the request that opens this run at a time. */
+  reopening(time) {
+    const {yaml, recording, choices, varies, film} = this.course;
+    return {yaml, run: recording, choices, time, whole: !!film.whole, varies};
+  }
+
+  /** Returns that request with a hash of what the reader could see, by which another release notices that it computes another run. */
+  shareable(time) {
+    const until = Math.ceil(Math.min(this.course.seen, this.film.end - 1));
+    return {...this.reopening(time), check: until + " " + this.hash(until)};
+  }
+
+  hash(until) {
+    const {at, reigns} = this.film;
+    return Sharing.hash([at.filter(time => time < until), reigns.filter(reign => reign.from < until).map(reign => reign.node)]);
+  }
+
+  /** Returns true, once, as soon as a shared run is computed far enough to show that it is not the sender's. */
+  turnsOutToDiffer() {
+    const {course} = this, [until, hash] = String(course.check).split(" ");
+    if (!course.check || !course.over && course.film.end < until) return false;
+    course.check = null;
+    return hash !== this.hash(Number(until));
+  }
 }

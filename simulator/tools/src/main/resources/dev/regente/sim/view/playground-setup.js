@@ -1,4 +1,4 @@
-/** The choices at the top of the page, which describe the reader's own cluster, as a scenario. */
+/** The settings of a run, read from its scenario: what the choices at the top of the page show, and the run that another choice gives. */
 class Setup {
   static OWN = ["bully", "ring", "random", "database"]; // the algorithms of the library, at three levels of safety
   static CONFIRMED = ["random", "database"]; // they have no level classic
@@ -8,45 +8,56 @@ class Setup {
   static SIZES = [2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 16, 20, 30, 50, 100];
   static DELAYS = {fast: "{ uniform: [5ms, 15ms] }", usual: "{ uniform: [20ms, 60ms] }", slow: "{ uniform: [100ms, 250ms] }", uneven: "{ exponential: 60ms }"};
   static LOSSES = [0, 1, 5, 20];
+  static FIRST = {algorithm: "bully", level: "leased", nodes: 5, delay: "usual", loss: 0};
 
-  constructor(form, onChange) {
-    this.form = form;
-    this.chosen = {algorithm: "bully", level: "leased", nodes: 5, delay: "usual", loss: 0, rules: "missing"};
-    form.addEventListener("change", event => {
-      this.chosen[event.target.name] = event.target.value;
-      this.speak();
-      onChange(event.target.name);
-    });
-    form.addEventListener("submit", event => event.preventDefault());
+  /** `yaml` is the scenario as the simulator writes it. `varies` is {yaml, challenge} of the scenario from which the choices made it. */
+  constructor({yaml, varies, film: {head}}) {
+    this.yaml = yaml;
+    this.varies = varies;
+    this.head = head;
   }
 
-  get isRing() { return Setup.RINGS.includes(this.chosen.algorithm) || this.chosen.algorithm === "ring"; }
+  /** Whether this is the reader's own cluster, and not a scenario, whose faults depend on its nodes and its network. */
+  get isOwn() { return ["en", "pt"].some(language => Words.all[language].playground.own === this.head.name) && /^faults: \[]/m.test(this.yaml) && !/^expect:/m.test(this.yaml); }
 
   /** Whether the nodes detect and replace a dead leader. */
-  get recovers() { return !Setup.ONCE.includes(this.chosen.algorithm); }
+  get recovers() { return !Setup.ONCE.includes(this.head.algorithm); }
 
-  speak() {
-    const words = Words.get("playground"), {algorithm, level, rules, nodes, delay, loss} = this.form.elements;
-    const name = id => words.algorithms[id][0], option = (text, value) => new Option(text, value);
-    algorithm.replaceChildren(...[["own", Setup.OWN], ["all", Setup.ALL], ["ring", Setup.RINGS]].map(([group, ids]) => {
-      const element = document.createElement("optgroup");
-      element.label = words.groups[group];
-      element.append(...ids.map(id => option(name(id), id)));
-      return element;
-    }));
-    const confirmed = Setup.CONFIRMED.includes(this.chosen.algorithm);
-    if (confirmed && this.chosen.level === "classic") this.chosen.level = "tokens";
-    level.replaceChildren(...Object.keys(words.levels).filter(id => id !== "classic" || !confirmed).map(id => option((this.chosen.algorithm === "database" ? words.databaseLevels : words.levels)[id], id)));
-    rules.replaceChildren(...Object.keys(words.ruleChoices).map(id => option(words.ruleChoices[id], id)));
-    rules.parentElement.hidden = !this.lacksRules;
-    nodes.replaceChildren(...Setup.SIZES.map(size => option(size, size)));
-    if (!Setup.SIZES.includes(Number(this.chosen.nodes))) nodes.append(option(this.chosen.nodes, this.chosen.nodes));
-    delay.replaceChildren(...Object.keys(Setup.DELAYS).map(id => option(words.delays[id], id)));
-    loss.replaceChildren(...Setup.LOSSES.map(id => option(words.losses[id], id)));
-    for (const key in this.chosen) this.form.elements[key].value = this.chosen[key];
-    const own = Setup.OWN.includes(this.chosen.algorithm);
-    level.parentElement.hidden = !own;
-    for (const each of [nodes, delay, loss]) each.parentElement.hidden = !!this.scenario; // a scenario contains these settings
+  static lacksRules(yaml) { return /\bwithout: \[\w/.test(yaml); }
+
+  /** Returns the value of each choice; none for a choice that does not apply. */
+  get values() {
+    const {yaml, head: {algorithm, safety, nodes}} = this, network = /^network:[^]*?(?=^\w)/m.exec(yaml)[0];
+    const latency = /\blatency: (\{[^}]*}|[^\s,]+)/.exec(network)?.[1];
+    return {
+      algorithm, level: Setup.OWN.includes(algorithm) ? safety : undefined,
+      rules: Setup.lacksRules(yaml) ? "missing" : this.varies && Setup.lacksRules(this.varies.yaml) ? "all" : undefined,
+      ...this.isOwn && {nodes: nodes.length, delay: Object.keys(Setup.DELAYS).find(id => Setup.DELAYS[id] === latency) ?? latency, loss: /\bloss: ([\d.]+)%/.exec(network)?.[1]},
+    };
+  }
+
+  /** Fills the form. A value that the form does not offer is added as the scenario writes it. */
+  show(form) {
+    const words = Words.get("playground"), {values} = this, options = (ids, names) => ids.map(id => new Option(names?.[id] ?? id, id));
+    const levels = Object.keys(words.levels).filter(id => id !== "classic" || !Setup.CONFIRMED.includes(values.algorithm));
+    const offered = {
+      algorithm: [["own", Setup.OWN], ["all", Setup.ALL], ["ring", Setup.RINGS]].map(([group, ids]) => {
+        const element = document.createElement("optgroup");
+        element.label = words.groups[group];
+        element.append(...ids.map(id => new Option(words.algorithms[id][0], id)));
+        return element;
+      }),
+      level: options(levels, values.algorithm === "database" ? words.databaseLevels : words.levels),
+      rules: options(Object.keys(words.ruleChoices), words.ruleChoices),
+      nodes: options(Setup.SIZES), delay: options(Object.keys(Setup.DELAYS), words.delays), loss: options(Setup.LOSSES, words.losses),
+    };
+    for (const [name, all] of Object.entries(offered)) {
+      const select = form.elements[name], value = values[name];
+      select.replaceChildren(...all);
+      select.value = value;
+      select.parentElement.hidden = value === undefined;
+      if (select.selectedIndex < 0 && value !== undefined) select.append(new Option(name === "loss" ? value + "%" : value, value, true, true));
+    }
   }
 
   /** Returns the rule by which the nodes of a run elect; empty if they elect nobody, or by an unknown algorithm. */
@@ -56,35 +67,27 @@ class Setup {
     return known ? [known[1], level].filter(each => each).join(" ") : "";
   }
 
-  /** Whether the scenario leaves out rules of the algorithm. */
-  get lacksRules() { return /\bwithout: \[\w/.test(this.scenario || ""); }
-
-  /** Shows the settings of an open scenario. Its faults are kept if the reader selects another algorithm. */
-  showScenario(yaml, head) {
-    if (yaml !== this.scenario) this.chosen.rules = "missing";
-    this.scenario = yaml;
-    if (head.algorithm in Words.get("playground").algorithms) this.chosen.algorithm = head.algorithm;
-    if (head.safety) this.chosen.level = head.safety;
-    this.chosen.nodes = head.nodes.length;
-    this.speak();
+  /** Returns the request for the run with one other choice. A scenario keeps its faults. */
+  changed(name, value, challenge) {
+    const values = {...this.values, [name]: value}, {algorithm, rules} = values;
+    let level = Setup.OWN.includes(algorithm) ? values.level ?? (this.isOwn ? Setup.FIRST.level : this.head.safety) : "classic";
+    if (level === "classic" && Setup.CONFIRMED.includes(algorithm)) level = "tokens";
+    if (this.isOwn) return {yaml: Setup.own({...values, level})};
+    const varies = this.varies ?? {yaml: this.yaml, challenge};
+    const yaml = rules === "all" ? varies.yaml.replace(/\bwithout: \[[^\]]*\]/, "without: []").replace(/^expect:[^]*?(?=^\w|(?![^]))/m, "") : varies.yaml; // it expects the fault
+    return {yaml: yaml.replace(/^(cluster:[^]*?\balgorithm: )[^\s,}]+([^]*?\bsafety: )[^\s,}]+/m, `$1${algorithm}$2${level}`), whole: true, varies};
   }
 
-  /** Returns to the reader's own cluster. */
-  useOwn() { this.scenario = null; }
-
-  yaml() {
-    const {algorithm, level, nodes, delay, loss, rules} = this.chosen, own = Setup.OWN.includes(algorithm);
-    if (this.scenario) {
-      const scenario = rules === "all" ? this.scenario.replace(/\bwithout: \[[^\]]*\]/, "without: []").replace(/^expect:[^]*?(?=^\w|(?![^]))/m, "") : this.scenario; // it expects the fault
-      return scenario.replace(/\balgorithm: [^\s,}]+/, "algorithm: " + algorithm).replace(/\bsafety: [^\s,}]+/, "safety: " + (own ? level : "classic"));
-    }
-    const once = !this.recovers, many = nodes > 20 && (own || algorithm === "bully-1982");
+  /** Returns the scenario of the reader's own cluster. */
+  static own(values) {
+    const {algorithm, level, nodes, delay, loss = 0} = {...Setup.FIRST, ...values};
+    const many = nodes > 20 && (Setup.OWN.includes(algorithm) || algorithm === "bully-1982");
     const ids = Setup.RINGS.includes(algorithm) ? "ids: [" + Setup.shuffled(Number(nodes)).join(", ") + "]" : "nodes: " + nodes;
     const leads = many ? ", initial-leader: " + nodes : ""; // otherwise the first election of so many nodes would hide everything else
     return `name: ${Words.get("playground").own}
-until: ${once ? "20s" : "2m"}
-cluster: { algorithm: ${algorithm}, safety: ${own ? level : "classic"}, ${ids}, heartbeat: 200ms, timeout: 1s, lease: 1s${leads} }
-network: { latency: ${Setup.DELAYS[delay]}, loss: ${loss}% }
+until: ${Setup.ONCE.includes(algorithm) ? "20s" : "2m"}
+cluster: { algorithm: ${algorithm}, safety: ${level}, ${ids}, heartbeat: 200ms, timeout: 1s, lease: 1s${leads} }
+network: { latency: ${Setup.DELAYS[delay] ?? delay}, loss: ${loss}% }
 `;
   }
 

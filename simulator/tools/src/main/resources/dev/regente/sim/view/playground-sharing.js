@@ -6,6 +6,9 @@ const Sharing = {
   /** The texts of the bundled scenarios, by name. */
   bundled: {},
 
+  /** The element of a page that holds its run. */
+  RUN: /(<script type="application\/json" id="run">)([^<]*)/,
+
   start() { Sharing.page = "<!DOCTYPE html>\n" + document.documentElement.outerHTML; },
 
   /** Returns the run in the link or in the page; null if there is none. "?scenario=NAME" names a scenario. */
@@ -14,7 +17,16 @@ const Sharing = {
     const name = new URLSearchParams(location.search).get("scenario");
     if (name) return {yaml: await Sharing.scenario(name), whole: true};
     const text = document.getElementById("run").textContent.trim();
-    return text ? JSON.parse(text) : null;
+    return text ? Sharing.parse(text) : null;
+  },
+
+  parse(json) { return {...JSON.parse(json), shared: true}; },
+
+  /** Returns a short hash (FNV-1a) of a value. */
+  hash(value) {
+    let hash = 0x811c9dc5;
+    for (const letter of JSON.stringify(value)) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x1000193);
+    return (hash >>> 0).toString(16);
   },
 
   /** Returns a bundled scenario, or a file in the folder "scenarios" beside the page. */
@@ -55,29 +67,43 @@ const Sharing = {
     return Sharing.address() + "#" + btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
   },
 
+  /** Reads what follows the "#" of a link, without the punctuation that a sentence adds to it. */
   async unlink(hash) {
-    const text = atob(hash.replaceAll("-", "+").replaceAll("_", "/"));
-    return JSON.parse(new TextDecoder().decode(await Sharing.through(Uint8Array.from(text, letter => letter.charCodeAt(0)), new DecompressionStream("gzip"))));
+    try {
+      const text = atob(/^[\w-]*/.exec(hash)[0].replaceAll("-", "+").replaceAll("_", "/"));
+      return Sharing.parse(new TextDecoder().decode(await Sharing.through(Uint8Array.from(text, letter => letter.charCodeAt(0)), new DecompressionStream("gzip"))));
+    } catch (error) {
+      throw error instanceof RangeError ? error : new Error(Words.get("playground").cutLink, {cause: error});
+    }
   },
 
   /** Returns this page with a run in it. Every "<" is escaped, so that the run cannot add markup. */
   pageWith(run) {
     const json = JSON.stringify(run).replaceAll("<", "\\u003c");
-    return Sharing.page.replace(/(<script type="application\/json" id="run">)[^<]*/, (all, begin) => begin + json);
+    return Sharing.page.replace(Sharing.RUN, (all, begin) => begin + json);
   },
 
   /** Returns the scenario as text, with the reader's actions as comments. */
-  text({yaml, choices, time, whole}) {
-    return ["# a run of the Regente playground", "# time: " + time + (whole ? " of all" : ""), ...choices.map(choice => "# choice: " + choice), yaml].join("\n");
+  text({yaml, run, choices, time, whole, varies, check}) {
+    return ["# a run of the Regente playground", "# time: " + time + (whole ? " of all" : ""), "# check: " + check, ...varies ? ["# varies: " + JSON.stringify(varies)] : [],
+      ...choices.map(choice => "# choice: " + choice), run ?? yaml].join("\n");
   },
 
-  /** Parses pasted text: a link, a recorded run, or a scenario with or without choices. */
-  async read(text) {
-    const link = /^\s*(?:https?|file):\S*#([\w-]+)\s*$/.exec(text);
-    if (link) return Sharing.unlink(link[1]);
+  /** Parses all that the page can save or copy: a link, a page, a recorded run, an exercise, or a scenario with or without choices. */
+  async read(given) {
+    const text = given.replaceAll("\r\n", "\n"), link = /^\s*[<("]?(?:https?|file):[^#\n]*#([^]*)/.exec(text);
+    if (link) return Sharing.unlink(link[1].replace(/\s*\n\s*/g, "")); // a mail may break it into lines
+    if (/^\s*<(!DOCTYPE )?html/i.test(text)) {
+      const json = Sharing.RUN.exec(text)?.[2].trim();
+      if (!json) throw new Error(Words.get("playground").emptyPage);
+      return Sharing.parse(json);
+    }
     if (text.trimStart().startsWith("regente-run ")) return {run: text.trimStart(), whole: true};
-    const own = /^\s*# a run of the Regente playground/.test(text), time = /^# time: (\d+)( of all)?\s*$/m.exec(text);
-    return {yaml: text, choices: own ? [...text.matchAll(/^# choice: (.+?)\s*$/gm)].map(match => match[1]) : [], time: own && time ? Number(time[1]) : 0, whole: !own || !!(time && time[2])};
+    const exercise = Exercise.ofYaml(text);
+    if (exercise) return {exercise};
+    if (!/^\s*# a run of the Regente playground/.test(text)) return {yaml: text, whole: true};
+    const all = key => [...text.matchAll(new RegExp(`^# ${key}: (.+?)\\s*$`, "gm"))].map(match => match[1]), [time = ""] = all("time"), [varies] = all("varies");
+    return {yaml: text, run: /^regente-run [^]*/m.exec(text)?.[0], choices: all("choice"), time: parseFloat(time) || 0, whole: time.endsWith("of all"), check: all("check")[0], varies: varies && JSON.parse(varies), shared: true};
   },
 
   save(name, text, type) {

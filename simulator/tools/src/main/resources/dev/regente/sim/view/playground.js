@@ -12,11 +12,8 @@ class Playground {
       const engine = await Engine.start();
       Sharing.bundled = JSON.parse(await RunTrace.unpack(document.getElementById("bundled")));
       const page = new Playground(engine);
-      const found = await Sharing.found();
-      if (found && !found.exercise) await page.open(found);
-      else if (document.body.dataset.token) await page.open(null);
-      else await page.openOwn();
-      if (found?.exercise || new URLSearchParams(location.search).has("textbook")) await page.openTextbook(found);
+      await page.history.load(history.state);
+      addEventListener("popstate", event => page.history.load(event.state));
       loading.hidden = true;
       controls.forEach(each => { each.inert = false; });
       document.addEventListener("keydown", event => page.key(event));
@@ -36,12 +33,13 @@ class Playground {
     this.story = [];
     this.frames = [];
     const $ = this.$ = id => document.getElementById(id);
-    this.setup = new Setup($("setup"), () => this.open({yaml: this.setup.yaml(), whole: !!this.setup.scenario, scenario: this.setup.scenario}).catch(error => this.say(error.message, true)));
+    this.history = new WorkHistory(this);
+    this.choosing = Promise.resolve();
     this.choices = new ChoicePanel($("choices"));
     this.actions = new ReaderActions(this, this.choices);
     this.dialogs = new PlaygroundDialogs(this);
     this.details = new Details($("details"), () => this.toggleDetails());
-    this.textbook = new Textbook(engine, {onLeave: () => { this.textbook.leave(); this.speak(); }, onLanguage: () => { this.commands.language(); this.textbook.speak(); },
+    this.textbook = new Textbook(engine, {onLeave: () => this.leaveTextbook(), onLanguage: () => { this.commands.language(); this.textbook.speak(); },
       onFull: () => this.commands.full()});
     this.stage = new Stage($("stage"), {arcs: true, onNode: id => this.actions.chooseNode(id), onMessage: (id, at) => this.actions.chooseMessage(id, at), onLink: (a, b) => this.actions.toggleLink(a, b), onCut: pairs => this.actions.cut(pairs)});
     this.bubbles = new Bubbles(this.stage, [$("heal"), $("undo")]);
@@ -62,22 +60,27 @@ class Playground {
 
   // ---- which run
 
-  /** Opens a scenario, a recorded run or the content of a link: {yaml, choices, run, time, whole}; `scenario` is the one that `yaml` varies; null opens the run of the server. */
-  async open(request) {
+  /** Opens a scenario, a recorded run or the content of a link; see `Run.open`. Undo returns to a run that the reader has changed. */
+  async open(request, undoable = !!request && this.run.course?.choices.length > 0) {
     if (request?.exercise) { await this.openTextbook(request); return; }
     this.textbook.leave();
-    const asked = request && {yaml: request.yaml, run: request.run, choices: request.choices, at: Math.round((request.time || 0) * 1e6)};
-    const whole = !request || !!request.whole;
+    this.choices.close();
     this.say(this.words.busy);
-    await this.run.open(asked, whole, !request?.scenario || !!this.run.challenge); // another algorithm need not meet the expectations
-    const {film, course} = this.run;
-    this.say(course.warning || "", !!course.warning);
-    if (!course.yaml) course.yaml = request && request.yaml;
-    if (whole) this.setup.showScenario(request && request.scenario || course.yaml || "", film.head); else { this.setup.useOwn(); this.setup.speak(); }
+    try { await this.run.open(request, undoable ? this.time : undefined); } finally { this.say(""); }
+    const {film, course} = this.run, warning = course.warning || request?.shared && !request.check && this.words.unverified;
+    if (warning) this.say(warning, true);
     this.time = request ? request.time || 0 : film.end;
-    if (request && request.challenge) this.run.challenge = true;
     this.begin();
-    if (!whole && !request.time) await this.seekAgreement();
+    this.play(!matchMedia("(prefers-reduced-motion: reduce)").matches);
+    if (!film.whole && !request.choices) await this.seekAgreement();
+  }
+
+  /** Opens the run with another value of a choice at the top, after the choices that are still being opened. */
+  choose(name, value) {
+    this.choosing = this.choosing.then(() => this.open(this.run.setup.changed(name, value, this.run.challenge), true)).catch(error => {
+      this.speak();
+      this.say(error.message, true);
+    });
   }
 
   /** Opens the textbook mode, with the exercise of a link if there is one. */
@@ -87,24 +90,27 @@ class Playground {
     await this.textbook.enter(link);
   }
 
-  /** Opens the cluster that the choices at the top describe. */
-  openOwn() { this.setup.useOwn(); return this.open({yaml: this.setup.yaml()}); }
+  leaveTextbook() {
+    this.textbook.leave();
+    this.speak();
+  }
 
+  /** Opens the cluster with which the page begins. */
+  openOwn() { return this.open({yaml: Setup.own()}); }
+
+  /** Shows another run. */
   begin() {
     this.tried.clear();
     this.posed = false;
     this.story = [];
-    this.told = -1;
-    this.stage.options.links = this.setup.isRing ? "ring" : "all";
     this.stage.arranged = "";
     this.until = this.reading = 0;
     this.speak();
-    this.play(!matchMedia("(prefers-reduced-motion: reduce)").matches);
   }
 
   /** Moves to the time at which all nodes agree on a leader, so that the reader begins with a working cluster. */
   async seekAgreement() {
-    if (!this.setup.recovers) return;
+    if (!this.run.setup.recovers) return;
     const {film} = this.run, agreed = time => {
       const nodes = film.nodes.map(id => film.node(id, time)), leader = film.leaders(time)[0];
       return leader && nodes.every((node, i) => film.nodes[i] === leader.node || !node.up || node.leader === leader.node);
@@ -133,7 +139,10 @@ class Playground {
 
   /** Lets these milliseconds pass on the screen, and shows what has changed. */
   frame(passed) {
-    if (!this.run.course || this.details.open || this.textbook.open) return;
+    if (!this.run.course) return;
+    this.history.keep();
+    if (this.details.open || this.textbook.open) return;
+    if (this.run.turnsOutToDiffer()) this.say(this.words.differs, true);
     if (this.run.challenge && !this.posed) this.pose();
     const before = performance.now(), {film, course} = this.run;
     if (this.time < film.end && this.$("said").textContent === this.words.over) this.say("");
@@ -163,7 +172,7 @@ class Playground {
     if (this.until && this.time >= this.until) { this.time = this.until; this.play(false); }
     const waits = !course.over && this.time >= film.end; // the simulator has not computed that yet
     this.waited = waits ? (this.waited || 0) + passed : 0;
-    if (this.waited > 400) this.say(this.words.busy); else if (!waits && this.$("said").textContent === this.words.busy) this.say("");
+    if (this.waited > 400 && !this.$("said").className) this.say(this.words.busy); else if (!waits && this.$("said").textContent === this.words.busy) this.say("");
     if (course.over && this.time >= film.end) { this.play(false); this.say(course.stopped ? Words.fill(this.words.stopped, [Words.world(course.stopped)]) : this.words.over); }
   }
 
@@ -239,9 +248,10 @@ class Playground {
     this.timeline.show({courses: this.run.courses, time, marks: this.story.map(each => each.time), says: Words.fill(words.moment, [Words.seconds(time * 1e6, 1), says])});
     const caption = this.story.findLast(each => each.time <= time);
     this.write("says", says);
-    this.write("why", Captions.why(this.story, film, time));
+    const obstacle = leaders.length ? "" : Captions.obstacle(film, time);
+    this.write("why", [Captions.why(this.story, film, time), obstacle].join(" ").trim());
     const showsUnchecked = !this.run.challenge || film.result?.unchecked?.some(each => each.required); // such a challenge is never done
-    this.write("tries", (showsUnchecked && ExpectationWords.unchecked(film.result, ExpectationWords.idleFault)) || this.suggestion(nodes, leaders));
+    this.write("tries", (showsUnchecked && ExpectationWords.unchecked(film.result, ExpectationWords.idleFault)) || this.suggestion(nodes, leaders, obstacle));
     if (caption !== this.current) {
       this.current = caption;
       this.$("story").querySelectorAll("button").forEach((button, i) => {
@@ -264,12 +274,13 @@ class Playground {
   write(id, text) { const element = this.$(id); if (element.textContent !== text) element.textContent = text; }
 
   /** Returns a suggestion that the reader has not tried yet. */
-  suggestion(nodes, leaders) {
+  suggestion(nodes, leaders, obstacle) {
     if (this.run.challenge) return Challenge.says(this.run.course, this.time, this.playing, this.story);
-    const {words, tried} = this, down = nodes.find(node => !node.up), say = (key, value) => Words.fill(words.tries[key], [value]);
-    if (this.run.film.whole && !tried.size) return this.setup.lacksRules && this.run.course.over && this.time >= this.run.film.end - 1 ? words.compare[this.setup.chosen.rules] : "";
-    if (!this.setup.recovers) return tried.has("past") ? say("free") : this.time < this.run.film.end - 1 ? say("lose") : say("past");
+    const {words, tried} = this, {setup} = this.run, down = nodes.find(node => !node.up), say = (key, value) => Words.fill(words.tries[key], [value]);
+    if (this.run.film.whole && !tried.size) return this.run.course.over && this.time >= this.run.film.end - 1 && words.compare[setup.values.rules] || "";
+    if (!setup.recovers) return tried.has("past") ? say("free") : this.time < this.run.film.end - 1 ? say("lose") : say("past");
     if (this.run.film.cutsAt(this.time).length) return say("heal");
+    if (down && (obstacle || nodes.every(node => !node.up))) return say("restart", (nodes.find(node => !node.up && node.database) ?? nodes.find(node => !node.up && node.votes) ?? down).id);
     this.run.film.hadLeader ||= leaders.length > 0;
     if (!tried.has("kill")) return leaders.length ? say("kill", leaders[0]) : this.run.film.hadLeader ? "" : say("wait");
     if (!leaders.length) return say("killed");
@@ -335,16 +346,17 @@ class Playground {
     this.setIcon("layout", star ? "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1zm0 2a5 5 0 1 1 0 10A5 5 0 0 1 8 3z" : "M7 1h2v14H7zM1 7h14v2H1zM3.8 2.4l9.8 9.8-1.4 1.4-9.8-9.8zM12.2 2.4l1.4 1.4-9.8 9.8-1.4-1.4z", star ? words.ring : words.star);
     $("layout").title = words.layout;
     $("thoughts").setAttribute("aria-pressed", String(this.thinks));
-    this.setup.speak();
     if (!this.run.course) return;
-    const {head} = this.run.film;
-    const name = this.run.film.whole ? ScenarioTitles.of(head.name) : words.own;
-    document.querySelector("h1").textContent = this.run.film.whole ? name : words.title;
+    const {setup, film, course} = this.run, {head} = film, name = setup.isOwn ? words.own : ScenarioTitles.of(head.name);
+    setup.show($("setup"));
+    this.stage.options.links = Story.RINGS.has(head.algorithm) ? "ring" : "all";
+    document.querySelector("h1").textContent = setup.isOwn ? words.title : name;
     document.title = name + " · Regente";
-    $("stage").setAttribute("aria-label", Words.fill(words.stage, [this.run.film.nodes.length]));
+    $("stage").setAttribute("aria-label", Words.fill(words.stage, [film.nodes.length]));
     $("rule").textContent = Setup.rule(head);
-    $("purpose").hidden = !!this.run.film.whole;
-    $("arcs").replaceChildren(...Object.keys(words.arcs).filter(kind => kind !== "lease" || head.safety === "leased").map(kind => Inspector.el("span", kind, words.arcs[kind])));
+    $("purpose").hidden = !setup.isOwn;
+    const absent = {lease: head.safety !== "leased", observes: !course.changesMembers && !head.voters, database: !film.database};
+    $("legend").replaceChildren(...Object.keys(words.marks).filter(mark => !absent[mark]).map(mark => Inspector.el("span", mark, words.marks[mark])));
     Glossary.write($("terms"), [$("rule").textContent, Setup.OWN.includes(head.algorithm) && head.safety !== "classic" ? Words.get("term") : ""].join(" "));
     this.told = -1;
     this.play(this.playing);
@@ -400,7 +412,8 @@ class Playground {
     narrow.addEventListener("change", place);
     place(); // a narrow player has no room for them; the upper corners of the stage are free
     document.addEventListener("fullscreenchange", () => document.documentElement.classList.toggle("full", !!document.fullscreenElement));
-    addEventListener("hashchange", async () => { try { await this.open(await Sharing.found()); } catch (error) { this.fail(error); } });
+    this.$("setup").addEventListener("change", ({target}) => this.choose(target.name, target.value));
+    this.$("setup").addEventListener("submit", event => event.preventDefault());
   }
 
   key(event) {

@@ -24,6 +24,8 @@ class Story {
   /** Returns the captions of a trace, in the language of the page. With `all`, none is left out to keep them few. */
   static of(trace, all = false) { return trace.size === 0 ? [] : new (RunTrace.isReal(trace.head) ? RealStory : Story)(trace).tell(all); }
 
+  static needsMajority({algorithm, safety}) { return ["raft-like", "view-change"].includes(algorithm) || ["bully", "ring", "random"].includes(algorithm) && safety !== "classic"; }
+
   constructor(trace) {
     const {algorithm, safety, system, wins} = trace.head;
     this.trace = trace;
@@ -33,7 +35,7 @@ class Story {
     this.bully = String(algorithm).startsWith("bully") && !wins;
     this.highest = ["bully", "ring"].includes(algorithm) && !wins; // whether the node with the highest rank should lead
     this.ranks = new Ranks(trace);
-    this.majority = ["raft-like", "view-change"].includes(algorithm) || ["bully", "ring", "random"].includes(algorithm) && safety !== "classic";
+    this.majority = Story.needsMajority(trace.head);
     this.database = algorithm === "database";
     this.store = this.database && trace.head.origin === "simulation" ? trace.nodes.length - 1 : -1; // the lane of the database
     this.captions = [];

@@ -52,11 +52,12 @@ const Exercise = {
   /** Returns the exercise with these nodes, all running, and nobody who notices. */
   fresh(exercise, ids) { return {...exercise, ids, down: [], starters: [], later: []}; },
 
-  /** Crashes or recovers a node ("down"), or lets it notice or not ("starters"), before the election. */
+  /** Crashes or recovers a node ("down"), or lets it notice or not ("starters"), before the election. The first also ends its later events. */
   toggled(exercise, list, node) {
     if (list === "starters" && exercise.down.includes(node)) throw new RangeError("down", {cause: node});
     const others = exercise[list].filter(id => id !== node);
-    return {...exercise, starters: exercise.starters.filter(id => id !== node), [list]: others.length < exercise[list].length ? others : [...others, node], later: []};
+    const later = exercise.later.filter(event => list === "starters" || event.node !== node);
+    return {...exercise, starters: exercise.starters.filter(id => id !== node), [list]: others.length < exercise[list].length ? others : [...others, node], later};
   },
 
   /** Adds an event, in the place of all later ones. */
@@ -70,6 +71,17 @@ const Exercise = {
   preset(exercise) {
     const text = ({algorithm, ids, down, starters, later, smallest}) => JSON.stringify([algorithm, ids, down, starters, later, !!smallest]);
     return Object.keys(Exercise.PRESETS).find(key => text(Exercise.PRESETS[key]) === text(exercise)) ?? "";
+  },
+
+  /** Returns the exercise whose saved scenario this is; null for any other text. */
+  ofYaml(text) {
+    const list = key => new RegExp(`^  ${key}: \\[(.*)]`, "m").exec(text)?.[1].match(/\d+/g)?.map(Number) ?? [];
+    const exercise = {
+      algorithm: text.includes("form: coulouris") ? "coulouris" : /^ {2}algorithm: (.*)/m.exec(text)?.[1], ids: list("ids"), down: list("down"), starters: list("starters"),
+      later: [...text.matchAll(/at: (\d+)ms, (\w+): (\d+)/g)].map(([, at, kind, node]) => ({at: Number(at), kind, node: Number(node)})), smallest: text.includes("wins: smallest"),
+    };
+    const body = yaml => yaml.trim().replace(/^name: .*/, "");
+    return body(Exercise.yaml(exercise, "")) === body(text) ? exercise : null;
   },
 
   /** Returns the scenario for `sim run`. As in the books, the timeout is one round trip, and nothing announces a crash. */

@@ -40,6 +40,7 @@ const TextbookWords = {
       ring: "The simulator settles cases that the books leave open: if no node answers, the sender gets its own message, and a node drops a message if three like it are still unacknowledged. A message that goes round without end is dropped too.",
     },
     node: "Node {0}", downNode: "Node {0}, crashed", allUp: "All nodes are running.", noticing: "Noticed by: {0}.",
+    later: {crash: "At {0} ms, {1} crashes.", restart: "At {0} ms, {1} comes back.", elect: "At {0} ms, {1} starts an election."},
     hints: {
       crash: "Click the node that has crashed.", notice: "Now click the node that notices, or several.", step: "Go on with “Next round”, Space or the arrow keys. Full screen: f.",
       later: "A click on a node now takes effect after this round.",
@@ -57,7 +58,7 @@ const TextbookWords = {
     },
   },
   pt: {
-    enter: "Livro-texto", title: "Valentão e Anel, rodada a rodada", example: "Exemplo", algorithm: "Algoritmo", ids: "Identificadores, na ordem do anel",
+    enter: "Livro-texto", title: "Valentão e Anel, rodada a rodada", example: "Exemplo", algorithm: "Algoritmo", ids: "Ids, na ordem do anel",
     language: "English", leave: "Modo livre", own: "Seu próprio exercício",
     click: "Clicar em um nó:", crashTool: "derruba ou recupera", noticeTool: "faz perceber a falha", clear: "Recomeçar",
     first: "Início", back: "◂ Voltar", next: "Próxima rodada ▸", last: "Fim", place: "Rodada {0} de {1}",
@@ -93,6 +94,7 @@ const TextbookWords = {
       ring: "O simulador decide os casos que os livros deixam em aberto: se nenhum nó responde, a mensagem volta ao remetente, e um nó descarta a mensagem se três iguais a ela ainda aguardam confirmação. A que circula sem fim também é descartada.",
     },
     node: "Nó {0}", downNode: "Nó {0}, fora do ar", allUp: "Todos os nós estão ativos.", noticing: "Quem percebe a falha: {0}.",
+    later: {crash: "Aos {0} ms, {1} cai.", restart: "Aos {0} ms, {1} se recupera.", elect: "Aos {0} ms, {1} inicia uma eleição."},
     hints: {
       crash: "Clique no nó que caiu.", notice: "Agora clique no nó que percebe a falha; pode ser mais de um.", step: "Avance com “Próxima rodada”, Espaço ou as setas. Tela cheia: f.",
       later: "Se você clicar em um nó agora, o efeito vem depois desta rodada.",

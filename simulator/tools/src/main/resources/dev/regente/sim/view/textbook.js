@@ -71,7 +71,6 @@ class Textbook {
     try {
       this.exercise = make();
       this.write("problem", "");
-      this.write("said", "");
       const result = await this.ask({});
       if (request !== this.requests) return;
       this.result = result;
@@ -151,8 +150,9 @@ class Textbook {
     this.drawPanel(shown);
     this.showRules(shown.rules);
     this.writeSentences("waits", shown.waits);
+    this.write("said", "");
     this.write("heading", shown.heading);
-    this.writeSentences("caption", [shown.caption || words.allUp, round === 0 && exercise.starters.length ? Words.fill(words.noticing, [exercise.starters.join(", ")]) : ""].join("\n").trim());
+    this.writeSentences("caption", [shown.caption || words.allUp, ...round === 0 ? this.plan() : []].join("\n"));
     this.write("count", isEnd ? "" : shown.count);
     this.writeSentences("answer", isEnd ? answer : "");
     this.write("place", Words.fill(words.place, [round, last]));
@@ -163,6 +163,12 @@ class Textbook {
     this.button("next").disabled = this.button("last").disabled = round === last;
     this.element("notes").scrollTop = 0;
     this.keepRulesInView();
+  }
+
+  /** Returns the sentences for what the exercise makes happen after its start. */
+  plan() {
+    const {words, exercise: {starters, later}} = this;
+    return [...starters.length ? [Words.fill(words.noticing, [starters.join(", ")])] : [], ...later.map(({at, kind, node}) => Words.fill(words.later[kind], [at, node]))];
   }
 
   /** Leaves out the other rules if one that is in use would be below the edge. */
@@ -256,8 +262,8 @@ class Textbook {
     this.root.querySelectorAll("[data-act]").forEach(button => button.addEventListener("click", () => this.commands[button.dataset.act]()));
     this.form.addEventListener("submit", event => { event.preventDefault(); ids.blur(); });
     preset.addEventListener("change", () => { this.choosePreset(preset.value); });
-    algorithm.addEventListener("change", () => this.change(() => ({...this.exercise, algorithm: algorithm.value, later: []}), 0));
-    wins.addEventListener("change", () => this.change(() => ({...this.exercise, smallest: wins.value === "smallest", later: []}), 0));
+    algorithm.addEventListener("change", () => this.change(() => ({...this.exercise, algorithm: algorithm.value}), 0));
+    wins.addEventListener("change", () => this.change(() => ({...this.exercise, smallest: wins.value === "smallest"}), 0));
     ids.addEventListener("input", () => this.typeIds());
     window.addEventListener("resize", () => this.keepRulesInView());
     ids.addEventListener("focus", () => ids.select());
@@ -274,7 +280,7 @@ class Textbook {
     if (event.ctrlKey || event.metaKey || event.altKey || target.tagName === "INPUT" || target.tagName === "BUTTON" && key === " ") return;
     const command = {Home: first, ArrowLeft: back, PageUp: back, ArrowRight: next, PageDown: next, " ": next, End: last}[key];
     this.byKeyboard = true;
-    if (target.dataset.node && (key === "Enter" || key === " ")) this.clickNode(Number(target.dataset.node));
+    if (target.dataset.node && key === "Enter") this.clickNode(Number(target.dataset.node));
     else if (key === "f") full();
     else if (command) this.loaded.then(command);
     else return;

@@ -4,6 +4,9 @@ class RunTrace {
   /** The fates of a message that never reaches its receiver. */
   static LOST = new Set(["lost", "cut", "unmatched"]);
 
+  /** Timers that are no timeout: they pace a node's own work, or repeat what its lease shows. */
+  static PACING = /^(HEARTBEAT|SEND|CHECK|PERIOD|PROBE|STABLE|RENEWAL|AT-RISK|LEAD-END|REGISTER-LOOK)$/;
+
   /** Whether messages of a type are routine. Of a user's messages, only heartbeats are. */
   static isQuiet(head, type) { return RunTrace.QUIET.has(type) && (type === "HEARTBEAT" || !/^(class|process):/.test(head.algorithm)); }
 
@@ -50,6 +53,7 @@ class RunTrace {
     this.types = [];
     this.elections = [];
     this.told = [];
+    this.timeouts = []; // {from, to}: the events that set a timer, and at which it expired
     this.eventsOf = this.nodes.map(() => []);
     this.partsOf = this.nodes.map(() => new Set());
     this.roles = this.nodes.map(() => []);
@@ -82,6 +86,7 @@ class RunTrace {
       if (lane >= 0) this.eventsOf[lane].push(i);
       if (lane >= 0 && e.state) this.partsOf[lane].add(e.part);
       let loud = e.kind === "started" || e.kind === "crashed" || e.kind === "paused" || e.kind === "resumed" || e.kind === "asked";
+      if (e.kind === "timer" && e.cause !== undefined && !RunTrace.PACING.test(e.what)) this.timeouts.push({from: this.find(e.cause, events), to: i});
       if (e.message) {
         loud = loud || !RunTrace.isQuiet(this.head, e.message.type);
         const known = sends.get(e.message.id);
@@ -336,6 +341,29 @@ class RunTrace {
     }
     this.pastOf = i;
     return this.causes = causes;
+  }
+
+  /**
+   * Returns why the timeouts in the past of event i expired, as one set: the messages that were lost meanwhile, be they the node's
+   * questions or on their way to it, and the cuts and gaps that kept them away.
+   */
+  missed(i) {
+    if (this.missedOf === i) return this.obstacles;
+    const {m} = this, causes = this.past(i), found = new Set();
+    for (const {from, to} of this.timeouts.filter(each => causes[each.to])) {
+      const lane = this.lane[to];
+      for (let p = RunTrace.lower(m.first, from); p < m.first.length && m.first[p] < to; p++) {
+        const k = m.order[p], dropped = m.fate[k] === "dropped", isQuestion = m.from[k] === lane && m.send[k] === from;
+        if (!isQuestion && m.to[k] !== lane) continue;
+        const at = m.receive[k] < 0 ? m.send[k] : Math.min(m.receive[k], to), gap = this.gapAt(m.to[k], at);
+        if (!dropped && !RunTrace.LOST.has(m.fate[k]) && !gap) continue;
+        const cut = RunTrace.segment(this.cuts, at);
+        found.add(k).add(gap);
+        if (cut?.to > at && cut.pairs.some(([a, b]) => a === this.nodes[m.from[k]] && b === this.nodes[m.to[k]])) found.add(cut);
+      }
+    }
+    this.missedOf = i;
+    return this.obstacles = found;
   }
 
   static async unpack(element) {

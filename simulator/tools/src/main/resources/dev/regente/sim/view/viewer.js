@@ -205,10 +205,10 @@ class Viewer {
         mask[i] = kinds[trace.kind[i]] || (trace.lane[i] >= 0 && picture.hidden.has(trace.lane[i])) || (k >= 0 && types[trace.m.type[k]]) ? 0 : 1;
       }
     }
-    const query = this.$("search").value.trim().toLowerCase(), texts = query ? this.texts() : null;
+    const query = this.$("search").value.trim().toLowerCase(), matches = this.matcher(query);
     this.list = [];
     for (let i = 0; i < n; i++) {
-      if ((!mask || mask[i]) && (!query || texts[i].includes(query))) this.list.push(i);
+      if ((!mask || mask[i]) && matches(i)) this.list.push(i);
     }
     picture.found = query ? this.list : null;
     this.$("found").textContent = Words.get("found", Words.number(this.list.length), Words.number(n));
@@ -217,6 +217,15 @@ class Viewer {
     this.$("list-size").style.height = Math.min(this.list.length * 20, 8e6) + "px";
     this.showRows(true);
     this.draw();
+  }
+
+  /** Returns the test of an event for a search. The name of a type of message finds the events that send or receive one. */
+  matcher(query) {
+    if (!query) return () => true;
+    const {trace} = this, {m} = trace, named = trace.types.map(type => type.toLowerCase() === query);
+    if (named.includes(true)) return i => [trace.messageAt[i], ...trace.sentBy(i)].some(k => named[m.type[k]]);
+    const texts = this.texts();
+    return i => texts[i].includes(query);
   }
 
   /** Returns the searchable text of each event, in the language of the page. */

@@ -218,10 +218,7 @@ class ViewerIT {
 
         browser.replaceFieldText("#search", "COORDINATOR");
         long coordinators = events.stream()
-                .map(event -> event.<ObjectNode>deepCopy()
-                        .without(List.of("state", "change"))
-                        .toString())
-                .filter(text -> text.toUpperCase(java.util.Locale.ROOT).contains("COORDINATOR"))
+                .filter(event -> event.findValuesAsText("type").contains("COORDINATOR"))
                 .count();
         browser.await("regente.visible === " + coordinators);
         assertThat(browser.readText("#found"))
@@ -446,6 +443,33 @@ class ViewerIT {
         long causes = browser.evaluateLong("regente.scroll(1, 0).then(frames => frames.lines)");
         assertThat(causes).isPositive().isLessThan(all / 4);
         browser.saveScreenshot("causes");
+    }
+
+    @Test
+    void causesOfATimeoutIncludeTheLostQuestionsAndThePartition() throws IOException {
+        open("a-partition-makes-two-leaders"); // at the timeout by which node 2 leads too
+        browser.pressKeys("c");
+        assertThat(browser.evaluate("""
+                        (({trace: {m, types, nodes}, picture}) => (picture.draw(), [...picture.missed].filter(each => each !== null)
+                          .map(k => k.label ?? types[m.type[k]] + ' ' + nodes[m.from[k]] + '>' + nodes[m.to[k]])))(regente.player.viewer)"""))
+                .asInstanceOf(InstanceOfAssertFactories.LIST)
+                .contains("1 2 | 3 4 5", "ELECTION 2>3", "ELECTION 2>4", "ELECTION 2>5")
+                .doesNotContain("HEARTBEAT 5>1");
+        String lines = "regente.scroll(1, 0).then(frames => frames.lines)";
+        long withLost = browser.evaluateLong(lines);
+        browser.saveScreenshot("causes-of-timeout");
+        browser.executeScript("regente.player.viewer.picture.missed.clear()");
+        assertThat(withLost - browser.evaluateLong(lines)).isGreaterThanOrEqualTo(3);
+    }
+
+    @Test
+    void searchForATypeFindsOnlyItsMessages() throws IOException {
+        long expected = events(open("a-partition-makes-two-leaders")).stream()
+                .filter(event -> event.findValuesAsText("type").contains("ELECTION"))
+                .count();
+        assertThat(browser.evaluateLong("regente.search('ELECTION')"))
+                .isPositive()
+                .isEqualTo(expected);
     }
 
     /** Names that every JavaScript object has as properties. */

@@ -1,0 +1,160 @@
+package dev.regente.sim.playground;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.run.RunFile;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A reader's run outlasts links, saved files, other settings and the buttons of the browser. */
+class KeptWorkIT extends PlaygroundFixture {
+    private String header() {
+        return (String) browser.evaluate("[...setup.elements].filter(each => each.checkVisibility())"
+                + ".map(each => each.selectedOptions[0].text).join(' / ')");
+    }
+
+    private String link() {
+        return (String) browser.evaluate("Sharing.link(playground.page.run.shareable(playground.time))");
+    }
+
+    private void kill(int node) {
+        browser.click("[data-node='" + node + "']");
+        choose("Kill it");
+    }
+
+    /** Enters an address in the open tab, which loads no page if only the part after "#" differs. */
+    private void enter(String address) {
+        browser.executeScript("window.before = playground.page.history.loading");
+        browser.open(address);
+        awaitOtherEntry();
+    }
+
+    private void awaitOtherEntry() {
+        browser.await("playground.page.history.loading !== window.before");
+        browser.evaluate("window.before = playground.page.history.loading");
+        redraw();
+    }
+
+    @Test
+    void ringWithTwoLeadersArrivesWithItsSettings() {
+        open(page());
+        setOptionAndWait("algorithm", "ring");
+        setOptionAndWait("level", "classic");
+        setOptionAndWait("nodes", "7");
+        browser.evaluate("playground.page.actions.cut([1, 2, 3].flatMap(a => [4, 5, 6, 7].map(b => [a, b])))");
+        playUntil("playground.leaders.length === 2");
+        open(link());
+        assertThat(header()).isEqualTo("Ring / none (textbook) / 7 / 20 to 60 ms / none");
+        assertThat(browser.readText("#says")).isEqualTo("Nodes 3 and 7 lead");
+        assertThat(browser.evaluateLong("playground.page.stage.links().length")).isEqualTo(7);
+        setOptionAndWait("loss", "1");
+        assertThat(header()).isEqualTo("Ring / none (textbook) / 7 / 20 to 60 ms / 1 in 100");
+    }
+
+    @Test
+    void scenarioWithAllRulesArrivesWithTheChoiceAndAsNoChallenge() {
+        open(page());
+        scenario("two-changes-of-members-elect-two-leaders");
+        setOptionAndWait("rules", "all");
+        open(link());
+        assertThat(header()).isEqualTo("Bully / majority, lease / all");
+        setOptionAndWait("rules", "missing");
+        awaitWholeStory("two leaders at once");
+    }
+
+    @Test
+    void damagedLinksAreNamedAndBackReturnsToTheEarlierRun() {
+        open(page());
+        setOptionAndWait("nodes", "3");
+        String link = link();
+        open(link.substring(0, link.length() - 30));
+        assertThat(browser.readText("#said")).contains("The link is incomplete");
+        kill(5);
+        for (String mark : List.of("", ".", ")")) {
+            enter(link + mark);
+            assertThat(header()).contains(" 3 ");
+            assertThat(browser.readText("#said")).isEmpty();
+        }
+        open(page());
+        kill(4);
+        enter(link);
+        browser.navigateBack();
+        awaitOtherEntry();
+        assertThat(header()).contains(" 5 ");
+        assertThat(browser.evaluate("playground.node(4).up")).isEqualTo(false);
+        assertThat(browser.readText("#said")).isEmpty();
+        assertThat(browser.drainConsoleErrors()).isEmpty();
+    }
+
+    @Test
+    void runOutlastsOtherSettingsAScenarioAReloadAndItsSavedPage() throws IOException {
+        open(page());
+        kill(5);
+        Object moves = browser.evaluate("playground.page.run.course.choices");
+        Path saved = Files.writeString(folder.resolve("kept.html"), (String) browser.evaluate("playground.file()"));
+        List<Runnable> detours = List.of(() -> setOptionAndWait("level", "classic"), () -> scenario("minority-leader"));
+        for (Runnable detour : detours) {
+            detour.run();
+            assertThat(browser.evaluate("playground.page.run.course.choices")).isEqualTo(List.of());
+            browser.click("#undo");
+            redraw();
+            assertThat(header()).isEqualTo("Bully / majority, lease / 5 / 20 to 60 ms / none");
+            assertThat(browser.evaluate("playground.page.run.course.choices")).isEqualTo(moves);
+        }
+        playUntil("playground.leaders.join() === '4'");
+        browser.reload();
+        awaitReady();
+        assertThat(browser.evaluate("playground.page.run.course.choices")).isEqualTo(moves);
+
+        scenario("minority-leader");
+        browser.click("[data-do='scenarios']");
+        browser.click("[data-name=own]");
+        browser.awaitText("h1", "Regente");
+        browser.await("!document.querySelector('dialog[open]')");
+        openFile(saved);
+        assertThat(browser.evaluate("playground.page.run.course.choices")).isEqualTo(moves);
+        assertThat(browser.drainConsoleErrors()).isEmpty();
+    }
+
+    @Test
+    void sharedRunThatComesOutDifferentlySaysSo() {
+        open(page());
+        kill(5);
+        playUntil("playground.leaders.join() === '4'");
+        open((String) browser.evaluate("(run => Sharing.link({...run, yaml: run.yaml.replace('seed: 1', 'seed: 2')}))"
+                + "(playground.page.run.shareable(playground.time))"));
+        browser.awaitText("#said", "This run differs from the one that was shared");
+    }
+
+    /** Its scenario has a key that no longer exists. */
+    @Test
+    void linkOfAnEarlierReleaseOpensAndSaysThatItsRunMayDiffer() throws IOException {
+        open(page()
+                + Files.readString(Path.of("src/test/resources/released/0.14/link.txt"))
+                        .strip());
+        assertThat(header()).isEqualTo("Ring / none (textbook) / 7 / 20 to 60 ms / none");
+        assertThat(browser.evaluate("playground.node(7).up")).isEqualTo(false);
+        assertThat(browser.readText("#said")).contains("Regente 0.14 or earlier", "may give another run");
+    }
+
+    /** The choices of this recording are not those of its seed. */
+    @Test
+    void recordingStaysTheSameRunInItsLink() throws IOException {
+        Scenario scenario = ScenarioYaml.read(
+                "test", "{ until: 3s, cluster: { nodes: 3 }, network: { latency: { uniform: [20ms, 60ms] } } }");
+        RunFile recording = RunFile.of(new ScenarioRun(scenario).run(Choices.seeded(scenario.seed() + 1)));
+        open(page());
+        openFile(Files.writeString(folder.resolve("other.run"), recording.toText()));
+        Object times = browser.evaluate("playground.page.run.film.at");
+        open(link());
+        browser.await("playground.page.run.course.over");
+        assertThat(browser.evaluate("playground.page.run.film.at")).isEqualTo(times);
+    }
+}
