@@ -28,7 +28,8 @@ final class SlowTransactionWatch {
                 LOG.warn(
                         "a transaction of the guard '{}' with the token {} is still running after {}. If that is"
                                 + " unusual, it may be waiting for rows that a frozen earlier leader has locked: stop that"
-                                + " process or end its session, and set the database's limit on idle transactions",
+                                + " process or end its session. Transactions that the guard does not run itself also need the"
+                                + " database's limit on idle transactions",
                         resource,
                         token,
                         Durations.format(warnAfter));

@@ -10,7 +10,19 @@ public final class StaleTokenException extends RuntimeException {
     private final long token;
     private final long highest;
 
-    StaleTokenException(String resource, long token, long highest) {
+    /**
+     * Creates the exception for a refusal that does not name the larger token, such as {@link FencingHeader#STALE_STATUS}.
+     *
+     * @param resource the name of the guarded resource, for the message
+     */
+    public StaleTokenException(String resource, long token) {
+        super("the token " + token + " is stale: " + resource + " has seen the token of a newer leader");
+        this.token = token;
+        this.highest = 0;
+    }
+
+    /** Creates the exception for a guard of {@code resource} that has seen the token {@code highest}. */
+    public StaleTokenException(String resource, long token, long highest) {
         super("the token " + token + " is stale: " + resource + " has seen " + highest
                 + ", the token of a newer leader. If every new leader is refused, the tokens have started again, as when"
                 + " new data directories meet an old guard: raise them above " + highest
@@ -24,7 +36,7 @@ public final class StaleTokenException extends RuntimeException {
         return token;
     }
 
-    /** Returns the largest token that the guard had seen. */
+    /** Returns the largest token that the guard had seen, or 0 if that is unknown. */
     public long highest() {
         return highest;
     }

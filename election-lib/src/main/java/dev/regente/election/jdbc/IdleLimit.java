@@ -5,7 +5,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Sets a timeout after which the server closes a session that is idle in a transaction, so that a paused process does
@@ -15,6 +17,8 @@ import java.util.stream.Collectors;
 public final class IdleLimit {
     private static final Log LOG = Log.of(IdleLimit.class).alwaysQueued();
     private static final String POSTGRESQL_SETTING = "'idle_in_transaction_session_timeout'";
+
+    private static final int MAX_CAUSES = 20;
 
     private static final List<String> MYSQL_SETTINGS = List.of("wait_timeout");
     /**
@@ -42,6 +46,14 @@ public final class IdleLimit {
             return setInSession(connection, seconds);
         }
         return () -> {};
+    }
+
+    /** Returns whether this error is one that follows the timeout. MySQL's server only closes the connection. */
+    public static boolean mayHaveEndedSession(SQLException e) {
+        return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(cause -> cause instanceof SQLException it
+                        && String.valueOf(it.getSQLState()).matches("25P03|08.*"));
     }
 
     /**
