@@ -104,7 +104,7 @@ public final class Election implements LeaderElection, AutoCloseable {
                             .map(leader -> "; node " + leader.number() + " does")
                             .orElse("; no leader is known"));
         }
-        work.run(lead.tokenOrZero());
+        lead.runStep(work);
     }
 
     @Override

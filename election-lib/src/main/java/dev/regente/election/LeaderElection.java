@@ -39,7 +39,8 @@ public interface LeaderElection {
     <X extends Exception> void runIfLeader(Election.LeaderWork<X> work) throws X;
 
     /**
-     * Runs {@code work} if this node is the leader, and passes it the fencing token. Otherwise does nothing.
+     * Runs {@code work} if this node is the leader, and passes it the fencing token. Otherwise does nothing. On the
+     * thread of the leader's task, the work is a {@linkplain Lead#execute step}, as is that of {@link #runIfLeader}.
      *
      * @return whether the work ran
      */
@@ -48,7 +49,7 @@ public interface LeaderElection {
         if (lead.isEmpty()) {
             return false;
         }
-        work.run(lead.get().tokenOrZero());
+        lead.get().runStep(work);
         return true;
     }
 

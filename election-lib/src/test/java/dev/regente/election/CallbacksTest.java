@@ -27,9 +27,9 @@ class CallbacksTest {
     }
 
     private void call(Callbacks callbacks) {
-        callbacks.callOnElected(lead, (given, pause) -> {
+        callbacks.callOnElected(lead, (given, failed) -> {
             assertThat(given).isSameAs(lead);
-            pauses.add(pause);
+            pauses.add(failed.pause());
         });
     }
 

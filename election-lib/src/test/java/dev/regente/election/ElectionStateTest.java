@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ElectionStateTest {
     private static final NodeId TARGET = NodeId.of(2);
 
-    private final ElectionState state = new ElectionState("", new Callbacks(), (lead, pause, failed) -> {}, () -> {});
+    private final ElectionState state = new ElectionState("", new Callbacks(), (lead, failure) -> {}, () -> {});
 
     ElectionStateTest() {
         state.resetForStart(NodeId.of(1), new CallbackThread());
@@ -69,7 +69,7 @@ class ElectionStateTest {
         callbacks.elected = lead -> calls.add("elected " + lead.token());
         callbacks.revoked = (lead, reason) -> calls.add(reason + " " + lead.token() + " " + lead.isValid());
         CallbackThread thread = new CallbackThread();
-        ElectionState told = new ElectionState("", callbacks, (lead, pause, failed) -> {}, () -> {});
+        ElectionState told = new ElectionState("", callbacks, (lead, failure) -> {}, () -> {});
         told.resetForStart(NodeId.of(1), thread);
         thread.start(NodeId.of(1));
         long far = NanoClock.nanos() + 6_000_000_000_000L;

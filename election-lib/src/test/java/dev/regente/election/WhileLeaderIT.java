@@ -540,6 +540,27 @@ class WhileLeaderIT {
     }
 
     @Test
+    void singleActionIsAStepOnlyOnTheThreadOfTheTask() throws Exception {
+        Election node = startAlone(it -> it.whileLeader(
+                lead -> nodes.get(1).tryAsLeader(token -> {
+                    work.add("1 begins");
+                    mayReturn.acquireUninterruptibly();
+                    work.add("deferred " + lead.isInterruptDeferred());
+                    new Semaphore(0).acquire();
+                }),
+                NO_LIMIT));
+        awaitWorker();
+        Lead lead = node.lead().orElseThrow();
+        node.tryAsLeader(token -> {
+            node.stepDown(NO_LIMIT);
+            await(lead::isStopRequested);
+        });
+        mayReturn.release();
+        await(() -> !node.isLeader());
+        assertThat(work).containsExactly("1 begins", "deferred true");
+    }
+
+    @Test
     void transferFromTheTaskDoesNotWaitForIt() throws Exception {
         startWithFollower(it -> it.whileLeader(
                 lead -> {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Combines all reasons why this node should not be the leader of an election, from the application's requests and from
@@ -19,6 +20,7 @@ public final class EligibilityCombiner {
     private ElectionAsk.Eligible requested = new ElectionAsk.Eligible(true, "");
     private boolean hasLeftOverTask;
     private boolean isLeaving;
+    private @Nullable String failure;
     private boolean hasStoreOutage;
 
     /**
@@ -80,6 +82,12 @@ public final class EligibilityCombiner {
         }
     }
 
+    /** Sets the failure of the application after which this node lets others lead; null if that wait is over. */
+    public void setFailure(@Nullable String reason) {
+        failure = reason;
+        election.accept(combineObjections());
+    }
+
     public boolean hasStoreOutage() {
         return hasStoreOutage;
     }
@@ -126,6 +134,9 @@ public final class EligibilityCombiner {
         }
         if (hasLeftOverTask) {
             reasons.add("the whileLeader task of an earlier leadership has not returned");
+        }
+        if (failure != null) {
+            reasons.add(failure);
         }
         if (!requested.eligible()) {
             reasons.add(requested.reason());

@@ -68,9 +68,8 @@ final class ProcessTasks {
         }
     }
 
-    /** Interrupts a task. That ends a sleep, but not a call. */
-    void interrupt(TaskThreads.Task task) {
-        task.interrupt();
+    /** Ends the sleep of a task whose thread was interrupted. An interrupt ends no call. */
+    void endSleep(TaskThreads.Task task) {
         String timer = sleepTimers.get(task);
         if (timer != null) {
             host.get().startTimer(timer, 0, 0);

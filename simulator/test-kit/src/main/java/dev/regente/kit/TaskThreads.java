@@ -52,7 +52,6 @@ final class TaskThreads implements AutoCloseable {
         private volatile @Nullable Thread thread;
         private volatile boolean isSuspended;
         private volatile boolean hasCrashed;
-        private boolean isInterruptPending;
         private int crashes;
         private @Nullable Throwable failure;
 
@@ -89,11 +88,6 @@ final class TaskThreads implements AutoCloseable {
             awaitYieldAndRethrow();
         }
 
-        /** Sets the interrupt flag of the task's thread when it resumes. */
-        void interrupt() {
-            isInterruptPending = true;
-        }
-
         /** Gives the turn back until {@link #resume}. Called by the task. */
         void suspend() {
             isSuspended = true;
@@ -101,10 +95,6 @@ final class TaskThreads implements AutoCloseable {
             mayRun.acquireUninterruptibly();
             simulation.setCaller(thread);
             throwIfCrashed();
-            if (isInterruptPending) {
-                isInterruptPending = false;
-                Thread.currentThread().interrupt();
-            }
         }
 
         private void awaitYieldAndRethrow() {

@@ -38,8 +38,7 @@ public final class RealTaskHost implements TaskHost, PausableWork, TransferCall.
     private final List<CompletableFuture<?>> calls = new ArrayList<>();
     private final CallbackThread thread = new CallbackThread();
     private final Callbacks callbacks = new Callbacks();
-    private final ElectionState state =
-            new ElectionState("", callbacks, (lead, pause, failed) -> stepDown(lead), () -> {});
+    private final ElectionState state = new ElectionState("", callbacks, (lead, failure) -> stepDown(lead), () -> {});
     private final WorkGate gate = new WorkGate(state, CONFIG, this::submit, this::decide, this);
     private Runnable onTransfer;
     private Runnable onStepDown;
@@ -156,7 +155,8 @@ public final class RealTaskHost implements TaskHost, PausableWork, TransferCall.
         ended.complete(null);
     }
 
-    private void passTime(Duration time) {
+    @Override
+    public void passTime(Duration time) {
         synchronized (state.task) {
             clock.addAndGet(time.toNanos());
             state.task.notifyAll();

@@ -3,6 +3,7 @@ package dev.regente.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.LeaderTask;
+import dev.regente.election.NotLeaderException;
 import dev.regente.election.RevokeReason;
 import dev.regente.election.testing.FakeElection;
 import java.time.Duration;
@@ -53,7 +54,7 @@ final class FakeTaskHost implements TaskHost {
             try {
                 election.stopGracefully(reason, Duration.ofMinutes(10));
             } catch (AssertionError | InterruptedException e) {
-                assertThat(e).hasCauseInstanceOf(LinkageError.class);
+                assertThat(e.getCause()).isInstanceOfAny(LinkageError.class, NotLeaderException.class);
             }
         };
         calls.add(CompletableFuture.runAsync(stop, call -> new Thread(call).start()));

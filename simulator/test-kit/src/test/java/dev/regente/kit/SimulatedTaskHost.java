@@ -9,12 +9,12 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 
 /** Drives {@link SimulatedLeaderTask}, and plays its kernel and its timers. */
 final class SimulatedTaskHost implements TaskHost {
@@ -154,13 +154,17 @@ final class SimulatedTaskHost implements TaskHost {
     }
 
     @Override
-    public void blockUntil(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            try {
-                tasks.sleep(1);
-            } catch (InterruptedException e) {
-                // Only the condition ends the wait.
-            }
+    public void passTime(Duration time) {
+        now += time.toNanos();
+    }
+
+    @Override
+    public boolean sleepOrInterrupt() {
+        try {
+            tasks.sleep(1);
+            return false;
+        } catch (InterruptedException e) {
+            return true;
         }
     }
 }

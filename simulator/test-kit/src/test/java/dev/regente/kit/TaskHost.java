@@ -1,6 +1,7 @@
 package dev.regente.kit;
 
 import dev.regente.election.LeaderTask;
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -48,11 +49,19 @@ public interface TaskHost {
     /** Lets a little virtual time pass. */
     default void step() {}
 
+    /** Lets virtual time pass. */
+    default void passTime(Duration time) {}
+
+    /** Lets the task or a hook sleep briefly. Returns whether it was interrupted, and clears that flag. */
+    default boolean sleepOrInterrupt() {
+        LockSupport.parkNanos(500_000);
+        return Thread.interrupted();
+    }
+
     /** Lets the task or a hook wait, and swallows interrupts. */
     default void blockUntil(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
-            Thread.interrupted();
-            LockSupport.parkNanos(500_000);
+            sleepOrInterrupt();
         }
     }
 }

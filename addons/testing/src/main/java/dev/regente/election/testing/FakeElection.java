@@ -136,9 +136,10 @@ public final class FakeElection implements LeaderElection {
     /**
      * Ends the leadership as a shutdown, transfer or step-down does: asks the task to stop, waits for it while the
      * {@link Lead} stays valid, and only then calls {@code onRevoked}. With {@link RevokeReason#CLOSED}, it first sets
-     * {@link Lead#isLeaving}. It does not wait for scheduled jobs.
+     * {@link Lead#isLeaving}. It lets a running {@linkplain Lead#execute step} end, and does not wait for scheduled jobs.
      *
-     * @throws AssertionError where a real election logs a warning: the task has not returned within {@code limit}, or it
+     * @throws AssertionError where a real election logs an error or a warning: the task of this or an earlier leadership
+     *     has thrown before it was asked to stop; it has not returned within {@code limit}; or while stopping, it
      *     or a stop hook has thrown anything but an {@link InterruptedException} or {@link NotLeaderException}. The cause
      *     has the stack or the exception. The leadership has ended nevertheless
      */
@@ -324,8 +325,9 @@ public final class FakeElection implements LeaderElection {
 
     @Override
     public <X extends Exception> void runIfLeader(Election.LeaderWork<X> work) throws X {
-        Lead now = lead().orElseThrow(() -> new NotLeaderException("node 1 is not the leader"));
-        work.run(now.token());
+        if (!tryAsLeader(work)) {
+            throw new NotLeaderException("node 1 is not the leader");
+        }
     }
 
     /** Returns the current state without waiting, even if there is no leader. */

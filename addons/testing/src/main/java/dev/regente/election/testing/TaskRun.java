@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One run of the task of a {@link FakeElection}, which lasts until its stop hooks have returned too. Thread-safe. */
@@ -26,9 +28,12 @@ final class TaskRun {
 
     private volatile @Nullable Throwable cleanUpFailure;
     private boolean hasReturned;
+    /** What this run or an earlier one has thrown by itself, until a test is told. */
+    private final AtomicReference<@Nullable Throwable> failure;
 
     /** Creates a run that first waits for {@code previous}, and calls {@code stepDown} if the task fails by itself. */
     TaskRun(LeaderTask task, Lead lead, @Nullable TaskRun previous, Runnable stepDown) {
+        failure = previous == null ? new AtomicReference<>() : previous.failure;
         this.lead = lead;
         ended = taskEnded;
         worker = new Thread(() -> run(task, previous, stepDown), "regente-leader-task-" + lead.token());
@@ -45,14 +50,15 @@ final class TaskRun {
             previous.ended.join();
         }
         try {
-            if (!waits || !Thread.currentThread().isInterrupted()) {
-                task.run(lead);
+            if (!waits || !isStopping()) {
+                lead.runTask(task);
             }
             markReturned();
         } catch (Throwable e) {
             if (markReturned()) {
                 onThrownWhileStopping(e);
             } else {
+                failure.compareAndSet(null, e);
                 stopAfterFailure();
                 stepDown.run();
                 print(e);
@@ -68,6 +74,10 @@ final class TaskRun {
                 .copy()
                 .completeOnTimeout(null, LIMIT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
+    }
+
+    private synchronized boolean isStopping() {
+        return hooks != null;
     }
 
     /** Returns whether the task had been asked to stop. */
@@ -89,15 +99,17 @@ final class TaskRun {
     }
 
     /** Sets the flag, interrupts the task and starts its hooks, all at most once. */
-    synchronized void requestStop() {
+    void requestStop() {
+        stop(lead::requestStop);
+    }
+
+    private synchronized void stop(Supplier<AutoCloseable> request) {
+        AutoCloseable all = request.get();
         if (hooks != null) {
             return;
         }
         ended = CompletableFuture.allOf(taskEnded, hooksEnded);
-        AutoCloseable all = lead.requestStop();
-        if (!hasReturned) {
-            worker.interrupt();
-        } else if (!lead.hasStopHooks()) {
+        if (hasReturned && !lead.hasStopHooks()) {
             hooksEnded.complete(null);
             return;
         }
@@ -122,16 +134,24 @@ final class TaskRun {
         if (Thread.currentThread() == worker || Thread.currentThread() == hooks) {
             return;
         }
-        requestStop();
-        if (!awaitEnd(limit)) {
+        stop(lead::requestStopAfterStep);
+        Duration stepLimit = Lead.stepLimit(limit);
+        if (!awaitEnd(stepLimit)) {
+            requestStop();
+        }
+        if (!awaitEnd(limit.minus(stepLimit))) {
             Thread busy = worker.isAlive() || hooks == null ? worker : hooks;
             Throwable stack = new Throwable("the stack of " + busy.getName());
             stack.setStackTrace(busy.getStackTrace());
             throw new AssertionError(
                     "the whileLeader task has not returned within " + limit.toMillis()
-                            + " ms of its interrupt. Let it end on"
+                            + " ms of the request to stop. Let it end on"
                             + " Lead.isStopRequested(), and close what it blocks on with Lead.onStop",
                     stack);
+        }
+        Throwable thrown = failure.getAndSet(null);
+        if (thrown != null) {
+            throw new AssertionError("the whileLeader task threw " + thrown, thrown);
         }
         if (cleanUpFailure != null) {
             throw new AssertionError(

@@ -18,6 +18,23 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 class FakeElectionTest {
+    @Test
+    void exceptionOfTheTaskFailsTheGracefulStopEvenInALaterLeadership() throws Exception {
+        RuntimeException bug = new IllegalStateException("a bug in the work");
+        FakeElection election = FakeElection.leading().whileLeader(lead -> {
+            if (lead.token() == FakeElection.TOKEN) {
+                throw bug;
+            }
+        });
+        assertThat(election.awaitTaskEnd(Duration.ofMinutes(5))).isTrue();
+        election.lead(8);
+        assertThatThrownBy(election::stopGracefully)
+                .isInstanceOf(AssertionError.class)
+                .hasCause(bug);
+        assertThat(election.isLeader()).isFalse();
+        election.lead(9).stopGracefully();
+    }
+
     private final List<Long> ran = new ArrayList<>();
 
     @Test

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** The unit tests that the manual's page on testing shows. */
@@ -34,7 +35,7 @@ class ManualExamplesTest {
         FakeElection election = FakeElection.following().whileLeader(lead -> work(lead, written));
 
         election.lead(5); // this node is elected, with token 5
-        assertEquals(5, written.take());
+        assertEquals(5, written.poll(1, TimeUnit.MINUTES));
 
         election.stopGracefully();
     }
