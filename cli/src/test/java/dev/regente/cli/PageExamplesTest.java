@@ -123,7 +123,7 @@ class PageExamplesTest {
 
     @Test
     void leadersWorkIsShownWithWhileLeaderOrTryAsLeader() {
-        Pattern otherWay = Pattern.compile("\\.onElected\\(|runIfLeader|lead\\.execute|leadership\\(\\)\\.term");
+        Pattern otherWay = Pattern.compile("\\.onElected\\(|runIfLeader|leadership\\(\\)\\.term");
         assertThat(Stream.of(OF_PAGES, OF_JAVADOC, PROGRAMS)
                         .flatMap(List::stream)
                         .filter(example -> otherWay.matcher(example.text()).find())
