@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,12 @@ final class TransferCall {
     private static final Log LOG = Log.of(TransferCall.class);
     /** How long the result is held back so that the application's {@code onRevoked} callback can run first. */
     private static final long REVOKED_MILLIS = 3_000;
+
+    /** The node's event loop. */
+    interface Loop {
+        /** Queues a task. Its result is empty if the node ends first. */
+        <T> CompletableFuture<Optional<T>> submit(Supplier<T> task);
+    }
 
     /** What a transfer needs of its election. */
     interface Rules {
@@ -36,7 +43,7 @@ final class TransferCall {
     private record Decision(HandOffResult result, CompletableFuture<Optional<NodeId>> nextLeader) {}
 
     private final ElectionState state;
-    private final WorkGate.Loop loop;
+    private final Loop loop;
     private final Rules rules;
     private final @Nullable NodeId target;
     private final Thread requester = Thread.currentThread();
@@ -47,7 +54,7 @@ final class TransferCall {
     private final CompletableFuture<Decision> decision = new CompletableFuture<>();
     private final CompletableFuture<Void> revoked = new CompletableFuture<>();
 
-    TransferCall(ElectionState state, WorkGate.Loop loop, Rules rules, @Nullable NodeId target) {
+    TransferCall(ElectionState state, Loop loop, Rules rules, @Nullable NodeId target) {
         this.state = state;
         this.loop = loop;
         this.rules = rules;

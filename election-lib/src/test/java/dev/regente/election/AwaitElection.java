@@ -50,7 +50,9 @@ public final class AwaitElection {
     static boolean refusesTransfer(Election leader, int target) {
         ElectionDriver driver = leader.local().requireDriver();
         return driver.loop()
-                .submit(() -> driver.transfers.refuses(target == 0 ? null : NodeId.of(target)))
+                .submit(() -> driver.transferCheck.refusesTransfer(
+                        target == 0 ? null : NodeId.of(target),
+                        driver.loop().timers().now()))
                 .join()
                 .orElseThrow();
     }
