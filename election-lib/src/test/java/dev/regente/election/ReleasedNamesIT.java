@@ -68,7 +68,7 @@ class ReleasedNamesIT {
                     await(() -> explanation.get().toString().contains("n2=connected"), explanation);
 
                     assertThat(explanation.get().toString()).startsWith("leads").endsWith("{}");
-                    assertThat(portless.explain().toSentence()).startsWith("This node follows node 1 (term");
+                    await(() -> portless.explain().toSentence().startsWith("This node follows node 1 (term"));
                     assertThat(connected.members().list())
                             .extracting(Members.Member::id, Members.Member::name)
                             .containsExactly(tuple(1, ""), tuple(2, "orders-2"), tuple(3, "orders-3"));
