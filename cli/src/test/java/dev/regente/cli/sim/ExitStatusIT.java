@@ -107,7 +107,8 @@ class ExitStatusIT {
     @ParameterizedTest
     @MethodSource("listSystems")
     void everySystemCanBeSwept(String system) throws IOException {
-        String scenario = "system: " + system + (system.equals("replicas") ? "\nworkload: { app: mixed }" : "");
+        String scenario =
+                "system: " + system + (system.matches("replicas|sales-nodes") ? "\nworkload: { app: mixed }" : "");
         assertThat(sim("sweep FILE --out=DIR --seeds=0..0", scenario))
                 .as("%s", output)
                 .isZero();

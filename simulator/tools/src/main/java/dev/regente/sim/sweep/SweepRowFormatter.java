@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.regente.sim.core.Violation;
+import dev.regente.sim.files.KeyUse;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.stats.RunReport;
@@ -26,13 +27,14 @@ final class SweepRowFormatter {
 
     private SweepRowFormatter() {}
 
-    static String toJson(int run, Map<String, String> point, ScenarioRun.Outcome outcome) throws IOException {
+    static String toJson(int run, Map<String, String> point, KeyUse use, ScenarioRun.Outcome outcome)
+            throws IOException {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("i", run);
         row.put("point", point);
         row.put("seed", outcome.scenario().seed());
         row.put("held", outcome.held());
-        RunReport.of(outcome).forEach((key, value) -> {
+        RunReport.of(outcome, use).forEach((key, value) -> {
             if (!key.equals("name")) {
                 row.put(key, value instanceof Collection<?> list && !key.equals("idleLines") ? list.size() : value);
             }

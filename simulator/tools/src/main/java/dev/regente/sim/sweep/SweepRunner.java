@@ -1,11 +1,13 @@
 package dev.regente.sim.sweep;
 
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.files.KeyUse;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.jvm.WorkerPool;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -95,6 +97,8 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
         void executeRunsUntilNoneRemain() {
             int point = -1;
             Scenario scenario = null;
+            SystemUnderTest system = null;
+            KeyUse use = null;
             for (int place = next.getAndIncrement();
                     place < shard.countRuns(plan.runCount());
                     place = next.getAndIncrement()) {
@@ -103,19 +107,22 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
                     if (plan.pointOfRun(run) != point) {
                         point = plan.pointOfRun(run);
                         scenario = plan.createScenario(point);
+                        // Each of these searches the class path, which takes longer than a short run.
+                        system = SystemUnderTest.named(scenario.system());
+                        use = KeyUse.of(scenario);
                     }
-                    executeRunAndSaveResult(run, scenario.withSeed(plan.seedOfRun(run)));
+                    executeRunAndSaveResult(run, system, use, scenario.withSeed(plan.seedOfRun(run)));
                     listener.accept(progress());
                 }
             }
         }
 
-        private void executeRunAndSaveResult(int run, Scenario scenario) {
-            ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run(Choices.unrecorded(scenario.seed()));
+        private void executeRunAndSaveResult(int run, SystemUnderTest system, KeyUse use, Scenario scenario) {
+            ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run(Choices.unrecorded(scenario.seed()));
             try {
-                rows.append(SweepRowFormatter.toJson(run, plan.labelsAt(plan.pointOfRun(run)), outcome));
+                rows.append(SweepRowFormatter.toJson(run, plan.labelsAt(plan.pointOfRun(run)), use, outcome));
                 if (!outcome.held() && failed.incrementAndGet() <= keep) {
-                    ScenarioRun.Outcome again = new ScenarioRun(scenario).run();
+                    ScenarioRun.Outcome again = new ScenarioRun(system, scenario).run();
                     RunFiles.save(
                             RunFile.of(again), failures.resolve("run-" + run + "-" + GeneratedRun.fileName(again)));
                 }
