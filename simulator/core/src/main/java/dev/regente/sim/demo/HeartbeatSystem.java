@@ -33,6 +33,11 @@ public final class HeartbeatSystem implements SystemUnderTest {
     }
 
     @Override
+    public boolean hasPeriodicTimers(Scenario.Cluster cluster) {
+        return true;
+    }
+
+    @Override
     public SystemRun open(Scenario scenario) {
         long interval = scenario.cluster().heartbeatNanos();
         if (interval == 0) {

@@ -1,6 +1,5 @@
 package dev.regente.sim.run;
 
-import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
@@ -25,9 +24,7 @@ final class EventLimit {
         }
         Scenario.Cluster cluster = scenario.cluster();
         long until = scenario.untilNanos();
-        if (cluster.heartbeatNanos() > 0
-                && scenario.system().matches("election|heartbeats")
-                && !AlgorithmCatalog.usesUserKernel(cluster)) {
+        if (cluster.heartbeatNanos() > 0 && system.hasPeriodicTimers(cluster)) {
             String key = cluster.timeoutNanos() < cluster.heartbeatNanos() ? "cluster.timeout" : "cluster.heartbeat";
             long period = Math.min(cluster.timeoutNanos(), cluster.heartbeatNanos());
             if (until / period > of(scenario)

@@ -46,6 +46,14 @@ public interface SystemUnderTest {
         return Map.of();
     }
 
+    /**
+     * Returns whether timers are known to repeat with the heartbeat and timeout of {@code cluster}. A scenario is then
+     * refused if these times are too short for its run to end.
+     */
+    default boolean hasPeriodicTimers(Scenario.Cluster cluster) {
+        return false;
+    }
+
     /** Returns all systems on the class path, sorted by name. */
     static List<SystemUnderTest> all() {
         List<SystemUnderTest> found = new ArrayList<>();
