@@ -81,7 +81,7 @@ final class GreetingPolicy {
         return lineage != null && other != null && !lineage.isEmpty() && !other.isEmpty() && !lineage.equals(other);
     }
 
-    private boolean refusesLineageOf(Hello hello) {
+    boolean refusesLineageOf(Hello hello) {
         String theirs = findLineage(hello);
         return hasLeft || conflictsWithLineage(theirs) || (requiresLineage && (theirs == null || theirs.isEmpty()));
     }

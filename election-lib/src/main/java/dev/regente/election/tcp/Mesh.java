@@ -279,6 +279,12 @@ public final class Mesh {
         if (greeting.replaceLineage(id) && !closing) {
             disconnectPeers("this node now belongs to another cluster");
         }
+        // A peer that was accepted while the lineage was not known would never be suspected (rule F6).
+        for (Link link : List.copyOf(links)) {
+            if (!closing && link.state() == Link.State.UP && greeting.refusesLineageOf(link.hello())) {
+                closeLink(link, "it belongs to another cluster");
+            }
+        }
     }
 
     /** Sets the lineages that this node's continues. A peer with one of them is refused too, but not as another cluster. */

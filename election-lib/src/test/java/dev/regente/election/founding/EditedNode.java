@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -97,7 +98,7 @@ final class EditedNode {
                 usual.barrierNanos());
         founding = new FoundingKernel(settings);
         connections = new SimulatedConnections(
-                settings, () -> List.copyOf(links.values()).forEach(this::disconnect));
+                settings, peer -> Optional.ofNullable(links.get(peer)).ifPresent(this::disconnect));
         applier = new DecisionApplier(settings, false, connections);
         foundingPart = new Part<>(founding, FoundingKernel.STORE) {
             @Override
@@ -296,7 +297,7 @@ final class EditedNode {
                     && !peer.isPaused()
                     && cluster.now >= Math.max(connectsFrom, peer.connectsFrom)
                     && !peer.links.containsKey(id)
-                    && connections.canConnectTo(peer.connections)) {
+                    && connections.connectTo(peer.connections)) {
                 links.put(peer.id, peer);
                 peer.links.put(id, this);
                 onLinkUp(peer);

@@ -448,6 +448,16 @@ class MeshIT extends MeshFixture {
     }
 
     @Test
+    void connectionFromAnotherClusterEndsWhenTheLineageBecomesKnown() throws Exception {
+        start();
+        run(() -> mesh.setLineage("", false));
+        ScriptedPeer peer = call().send(CONTROL, greeting(N3, KNOWN_DISK, 1, Map.of(), "regente-lineage=a"));
+        assertThat(peer.catchUp()).containsExactly("greeting");
+        run(() -> mesh.setLineage("b", false));
+        assertThat(peer.next()).isEqualTo(CLOSED);
+    }
+
+    @Test
     void nodeAtTheWrongAddressIsRefusedAndTheAddressIsTriedAgain() throws Exception {
         start();
         ScriptedPeer wrong = acceptGreeting().send(CONTROL, greeting(N3, KNOWN_DISK, 1));

@@ -9,17 +9,23 @@ import dev.regente.election.wire.Hello;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Stands for a {@link Mesh} in a simulation without sockets. The real {@link GreetingPolicy} decides who connects. */
 public final class SimulatedConnections implements DecisionApplier.Connections {
     private final NodeId self;
     private final GreetingPolicy greeting;
-    private final Runnable disconnectAll;
+    private final Consumer<NodeId> disconnect;
+    /** The greeting of each peer's latest connection. */
+    private final Map<NodeId, Hello> accepted = new TreeMap<>();
+
     private Map<NodeId, String> peers;
 
-    public SimulatedConnections(FoundingSettings settings, Runnable disconnectAll) {
-        this.disconnectAll = disconnectAll;
+    /** The function ends the connection with a peer, if there is one. */
+    public SimulatedConnections(FoundingSettings settings, Consumer<NodeId> disconnect) {
+        this.disconnect = disconnect;
         self = settings.self();
         peers = settings.listAddresses();
         peers.remove(self);
@@ -51,13 +57,22 @@ public final class SimulatedConnections implements DecisionApplier.Connections {
         return greeting.hasLeft ? Map.of() : peers;
     }
 
-    /** Returns whether both sides accept the other's greeting, if this node dials. */
-    public boolean canConnectTo(SimulatedConnections other) {
+    /** Dials the other node, and returns whether both sides accept the other's greeting. */
+    public boolean connectTo(SimulatedConnections other) {
         Hello own = greeting.createGreeting(other.self);
         Hello theirs = other.greeting.createGreeting(self);
         boolean isChanged = GreetingPolicy.hasChangedMembers(own) || GreetingPolicy.hasChangedMembers(theirs);
-        return other.greeting.findRefusalReason(own, null, isChanged) == null
-                && greeting.findRefusalReason(theirs, other.self, isChanged) == null;
+        if (other.greeting.findRefusalReason(own, null, isChanged) != null
+                || greeting.findRefusalReason(theirs, other.self, isChanged) != null) {
+            return false;
+        }
+        accepted.put(other.self, theirs);
+        other.accepted.put(self, own);
+        return true;
+    }
+
+    private void disconnectAll() {
+        List.copyOf(accepted.keySet()).forEach(disconnect);
     }
 
     public void changeMembers(Map<NodeId, String> addresses) {
@@ -69,20 +84,23 @@ public final class SimulatedConnections implements DecisionApplier.Connections {
     public void setLineage(Lineage lineage, boolean isUndecided) {
         greeting.requiresLineage = lineage.isForced();
         if (greeting.replaceLineage(lineage.id())) {
-            disconnectAll.run();
+            disconnectAll();
         }
+        List.copyOf(accepted.values()).stream()
+                .filter(greeting::refusesLineageOf)
+                .forEach(hello -> disconnect.accept(hello.from()));
     }
 
     @Override
     public void changeVoters(Roster members, Map<NodeId, String> addresses) {
         greeting.setVoters(format(members.voters()), addresses.keySet());
         peers = addresses;
-        disconnectAll.run();
+        disconnectAll();
     }
 
     @Override
     public void leaveCluster() {
         greeting.hasLeft = true;
-        disconnectAll.run();
+        disconnectAll();
     }
 }
