@@ -50,6 +50,15 @@ public final class FaultScenario {
         return scenario.cluster();
     }
 
+    /** Returns the settings and the explicit faults, without those that a run draws from {@link #kinds}. */
+    Scenario scenario() {
+        return scenario;
+    }
+
+    List<FaultKind> kinds() {
+        return plan.kinds();
+    }
+
     boolean hasOperations() {
         return operations.intervalNanos() > 0;
     }

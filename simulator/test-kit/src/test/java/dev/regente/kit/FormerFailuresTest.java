@@ -75,10 +75,10 @@ class FormerFailuresTest {
 
     @Test
     void secondRestoreOfTheLastVoterIsAStatedException() {
-        Excuses excuses = new Excuses();
+        FaultScenario scenario = Feature.draw(EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK), 6);
+        Excuses excuses = new Excuses(scenario);
 
-        Feature.draw(EnumSet.of(Feature.MEMBER_CHANGE, Feature.RESTORED_DISK), 6)
-                .check(new CheckedElection(Set.of(), () -> List.of(excuses)));
+        scenario.check(new CheckedElection(Set.of(), () -> List.of(excuses)));
 
         assertThat(excuses.wereNeeded()).isTrue();
     }

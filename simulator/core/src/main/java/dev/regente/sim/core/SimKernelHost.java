@@ -194,7 +194,8 @@ final class SimKernelHost<M> implements Host<M> {
     void rescheduleTimers() {
         List<Timer> running = new ArrayList<>(allTimers());
         running.removeIf(timer -> !timer.running);
-        running.sort(Comparator.comparingLong(timer -> timer.order));
+        // Overdue timers all fire at once, in this order.
+        running.sort(Comparator.<Timer>comparingLong(timer -> timer.localDue).thenComparingLong(timer -> timer.order));
         running.forEach(timer -> scheduleTimer(timer, timer.localDue));
     }
 

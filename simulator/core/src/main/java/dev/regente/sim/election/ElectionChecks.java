@@ -106,11 +106,6 @@ public final class ElectionChecks implements Checker {
             warned.remove(node);
             return;
         }
-        boolean setsClock = occurrence.kind() == Occurrence.Kind.NODE && occurrence.change() == Occurrence.Change.NONE;
-        if (setsClock && isPausedBeyondLease(node, world)) {
-            // The overdue timers then fire in the order of their start, and the warning's is last.
-            warned.add(node);
-        }
         if (node == null || !ElectionProgram.PART.equals(occurrence.part())) {
             return;
         }
@@ -152,13 +147,6 @@ public final class ElectionChecks implements Checker {
         if (leased && extended) {
             checkNoOtherLeader(node, world);
         }
-    }
-
-    private boolean isPausedBeyondLease(NodeId node, World world) {
-        return heldTokens.containsKey(node)
-                && leases.containsKey(node)
-                && world.isPaused(node)
-                && world.localNanos(node, world.now()) - leases.get(node).untilNanos() >= 0;
     }
 
     private void checkLeaseExtension(NodeId node, ElectionNotice.LeadUntil lease, World world) {

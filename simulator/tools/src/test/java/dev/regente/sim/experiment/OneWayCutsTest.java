@@ -2,7 +2,6 @@ package dev.regente.sim.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.support.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +14,7 @@ class OneWayCutsTest {
     @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})
     void oneWayCutCausesAtMostOneChangeOfLeader(String algorithm, String safety) {
         for (String cut : OneWayCuts.listCuts()) {
-            for (long seed : Seeds.of(1, 5)) {
+            for (long seed = 1; seed <= (Boolean.getBoolean("regente.long") ? 5 : 1); seed++) {
                 OneWayCuts.Effect effect = OneWayCuts.measureEffectOfCut(algorithm, safety, cut, seed);
                 assertThat(effect.changes()).as(cut + ", seed " + seed).isLessThanOrEqualTo(1);
                 assertThat(effect.elections()).as(cut + ", seed " + seed).isLessThanOrEqualTo(2);

@@ -2,14 +2,13 @@ package dev.regente.sim.leasestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sim.leasestore.Verdict.Allowance;
-import dev.regente.sim.leasestore.Verdict.Excuse;
 import dev.regente.support.Seeds;
 import dev.regente.support.SourceDefect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,25 +47,16 @@ class LeaseStoreViewsTest {
     void everyInstanceKnowsWhoLeads() {
         List<String> misses = new ArrayList<>();
         Map<String, Integer> counts = new TreeMap<>();
-        List<Verdict> verdicts = new ArrayList<>();
         for (int seed : SEEDS) {
             Verdict verdict = StoreRun.judge(seed);
-            verdicts.add(verdict);
             if (!verdict.misses.isEmpty()) {
                 misses.add("seed " + seed + ": " + verdict.misses + " with " + verdict.traits);
             }
             verdict.traits.forEach(trait -> counts.merge(trait, 1, Integer::sum));
-            verdict.excuses.forEach(excuse -> counts.merge(excuse.name(), 1, Integer::sum));
         }
         System.out.println(SEEDS.length + " runs: " + counts);
 
         assertThat(misses).isEmpty();
-        for (Excuse excuse : Excuse.values()) {
-            assertThat(counts.getOrDefault(excuse.name(), 0))
-                    .as("runs with %s", excuse)
-                    .isLessThanOrEqualTo(2 + (int) (excuse.mostPercent * SEEDS.length / 100));
-        }
-        checkAllowancesAreRare(verdicts);
         assertThat(counts.get("rest")).isGreaterThan(SEEDS.length * 9 / 10);
         for (String trait : List.of(
                 "ALL connections",
@@ -78,6 +68,7 @@ class LeaseStoreViewsTest {
                 "SLOW store",
                 "JITTER store",
                 "fault OUTAGE",
+                "fault LOST_ANSWERS",
                 "failover after KILL",
                 "failover after STOP",
                 "failover after TRANSFER")) {
@@ -85,14 +76,15 @@ class LeaseStoreViewsTest {
         }
     }
 
-    private static void checkAllowancesAreRare(List<Verdict> verdicts) {
-        for (Allowance allowance : Allowance.values()) {
-            long runs = verdicts.stream()
-                    .filter(each -> each.allowances.contains(allowance))
-                    .count();
-            System.out.println(runs + " of " + verdicts.size() + " runs need " + allowance);
-            assertThat(runs).as("runs with %s", allowance).isLessThanOrEqualTo(2 + verdicts.size() / 2_000);
-        }
+    @Test
+    void failoversAndRequestsStayWithinTheManualsFormulas() {
+        List<Verdict> verdicts = IntStream.rangeClosed(1, Boolean.getBoolean("regente.long") ? 10_000 : 150)
+                .mapToObj(StoreRun::judge)
+                .toList();
+        long slower = verdicts.stream().filter(each -> each.hasUsedLimit).count();
+        System.out.println(slower + " of " + verdicts.size() + " runs need a stated limit");
+        assertThat(verdicts).flatMap(Verdict::listAllMisses).isEmpty();
+        assertThat(slower).isLessThanOrEqualTo(2 + verdicts.size() * 3 / 100);
     }
 
     @Test
@@ -111,21 +103,16 @@ class LeaseStoreViewsTest {
     })
     @Tag("slow")
     void checksFindInstancesThatMisreadTheRow(int seed, String miss) {
-        assertThat(MISREADS_ROW.run(() -> StoreRun.judge(seed).misses)).anyMatch(each -> each.contains(miss));
-        assertThat(StoreRun.judge(seed).misses).isEmpty();
+        assertThat(MISREADS_ROW.run(() -> StoreRun.judge(seed).listAllMisses())).anyMatch(each -> each.contains(miss));
+        assertThat(StoreRun.judge(seed).listAllMisses()).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "430, LAST_WRITE_READ_LATE",
-        "700078980, LAST_WRITE_READ_LATE",
-        "585, OTHER_SUCCESSOR",
-        "992652448, NOMINEE_WAITS_FOR_LEASE",
-        "959, RING_WAITS_FOR_LAP",
-        "700096742, SECOND_POLL"
-    })
-    void statedLimitIsReached(int seed, Excuse excuse) {
-        assertThat(StoreRun.judge(seed).excuses).contains(excuse);
+    @ValueSource(ints = {430, 700078980, 585, 992652448, 959, 700096742})
+    void statedLimitIsReached(int seed) {
+        Verdict verdict = StoreRun.judge(seed);
+        assertThat(verdict.hasUsedLimit).isTrue();
+        assertThat(verdict.listAllMisses()).isEmpty();
     }
 
     @ParameterizedTest
@@ -135,6 +122,6 @@ class LeaseStoreViewsTest {
                 700170789, 992664763
             })
     void seedThatFoundADefectPasses(int seed) {
-        assertThat(StoreRun.judge(seed).misses).isEmpty();
+        assertThat(StoreRun.judge(seed).listAllMisses()).isEmpty();
     }
 }

@@ -18,8 +18,6 @@ import dev.regente.sim.election.SimulatedLeaseStore;
 import dev.regente.sim.leasestore.Deployment.Connections;
 import dev.regente.sim.leasestore.Deployment.Ending;
 import dev.regente.sim.leasestore.Deployment.Instance;
-import dev.regente.sim.leasestore.Verdict.Allowance;
-import dev.regente.sim.leasestore.Verdict.Excuse;
 import java.util.List;
 
 /** One run of a {@link Deployment}, in four phases: faults, the wait for a leader, the end of that leader, and rest. */
@@ -147,7 +145,7 @@ final class StoreRun implements Program {
                 .toList();
     }
 
-    /** L1 needs one candidate that reaches the store, and none does while each waits for an answer that was lost. */
+    /** L1 counts from the end of the faults. A lost answer lasts until one candidate has given up its request. */
     private long boundOfL1(List<Instance> candidates) {
         long blocked =
                 candidates.stream().mapToLong(this::countBlockedNanos).min().orElse(0);
@@ -187,10 +185,9 @@ final class StoreRun implements Program {
         long began = simulation.now();
         long token = views.highestToken;
         boolean isFaultFelt = isFaultFelt();
-        long bound = isFaultFelt ? boundOfL1(heirs) : computeFailoverBound(old, isConnected());
+        long usual = computeFailoverBound(old, isConnected());
+        long withLimits = addLimits(usual, old, heirs);
         boolean mayBeSlow = 4 * deployment.slowestAnswer > deployment.timeout || isFaultFelt;
-        boolean allHear = heirs.stream().allMatch(views::getsHeartbeats);
-        boolean hasOpenRead = heirs.stream().anyMatch(each -> each.process.awaitsAnswer());
         endLeader(old, successor);
         if (isTransfer) {
             runFor(2 * MILLI);
@@ -203,26 +200,32 @@ final class StoreRun implements Program {
             return;
         }
         verdict.traits.add(isFaultFelt ? "failover beside a fault" : "failover after " + deployment.ending);
-        long took = simulation.now() - began;
-        if (took > bound && endsInCrash() && isConnected() && deployment.isLeased && !isFaultFelt && hasOpenRead) {
-            verdict.allowances.add(Allowance.OPEN_READ);
-            bound = computeFailoverBound(old, false);
+        if (!isFaultFelt) {
+            verdict.demandTight(simulation.now() - began, usual, withLimits, "another instance leads");
         }
-        if (took > bound && endsInCrash() && isConnected() && !deployment.isLeased && !allHear) {
-            verdict.excuses.add(Excuse.NOMINEE_WAITS_FOR_LEASE);
-            bound += withDrift(old.lease);
+        if (isTransfer && !successor.equals(views.leader)) {
+            verdict.hasUsedLimit = true;
+            verdict.demandTight(mayBeSlow, "another instance than the successor leads");
         }
-        if (took > bound
-                && deployment.algorithm == NominationAlgorithm.RING
-                && deployment.connections != Connections.NONE) {
-            verdict.excuses.add(Excuse.RING_WAITS_FOR_LAP);
+    }
+
+    /** Adds the waits that the manual names for a cluster in this state, before its leader ends. */
+    private long addLimits(long usual, Instance old, List<Instance> heirs) {
+        long bound = usual;
+        if (endsInCrash() && isConnected()) {
+            if (deployment.isLeased && heirs.stream().anyMatch(each -> each.process.awaitsAnswer())) {
+                verdict.traits.add("limit: an open read may miss the last renewal");
+                bound = computeFailoverBound(old, false);
+            } else if (!deployment.isLeased && !heirs.stream().allMatch(views::getsHeartbeats)) {
+                verdict.traits.add("limit: an instance without heartbeats waits for the lease");
+                bound += withDrift(old.lease);
+            }
+        }
+        if (deployment.algorithm == NominationAlgorithm.RING && deployment.connections != Connections.NONE) {
+            verdict.traits.add("limit: a lap may be lost");
             bound += withDrift(2 * deployment.timeout);
         }
-        verdict.demandWithin(took, bound, "another instance leads");
-        if (isTransfer && !successor.equals(views.leader)) {
-            verdict.demand(mayBeSlow, "another instance than the successor leads");
-            verdict.excuses.add(Excuse.OTHER_SUCCESSOR);
-        }
+        return bound;
     }
 
     private void endLeader(Instance old, Instance successor) {
@@ -290,11 +293,12 @@ final class StoreRun implements Program {
         for (int i = 0; i < well.size(); i++) {
             long sent = well.get(i).process.requests - requests[i];
             long most = computeMostRequests(well.get(i), window);
-            if (sent > most && most > 0 && !well.get(i).equals(views.leader)) {
-                verdict.allowances.add(Allowance.NOMINATIONS);
+            verdict.hasUsedLimit |= sent > most;
+            if (most > 0 && !well.get(i).equals(views.leader)) {
                 most += countNominations(well.get(i), window);
             }
-            verdict.demand(sent <= most, well.get(i).id + " sends " + sent + " requests at rest instead of " + most);
+            verdict.demandTight(
+                    sent <= most, well.get(i).id + " sends " + sent + " requests at rest instead of " + most);
         }
     }
 

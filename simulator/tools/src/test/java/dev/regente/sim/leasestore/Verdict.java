@@ -1,45 +1,18 @@
 package dev.regente.sim.leasestore;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /** What one run has shown. */
 final class Verdict {
-    /** The exceptions that {@code docs/limits.md} states, each with the share of runs that it may excuse. */
-    enum Excuse {
-        /** The answers of the store outlast the timeout for which the others leave the row to the successor. */
-        OTHER_SUCCESSOR(2),
-        /** Ring waits for a lap that the old leader, or a higher node with a lap of its own, has dropped. */
-        RING_WAITS_FOR_LAP(1),
-        /** At {@code tokens}, an instance that has not heard the leader waits for its lease, and lower ones wait too. */
-        NOMINEE_WAITS_FOR_LEASE(0.2),
-        /** An instance that has just lost a leader's heartbeats sees no renewal of the living one between its first two reads. */
-        SECOND_POLL(0.2),
-        /** An instance without a leader reads the last write of one that has just died, and names it once. */
-        LAST_WRITE_READ_LATE(1.5);
-
-        final double mostPercent;
-
-        Excuse(double mostPercent) {
-            this.mostPercent = mostPercent;
-        }
-    }
-
-    /** Time or requests that the manual grants, but that few runs need. */
-    enum Allowance {
-        /** At {@code leased}, a connected heir whose read is open at the kill can miss the last renewal, and needs a poll. */
-        OPEN_READ,
-        /** An instance that is cut off from the store and the leader nominates its peers, which then read the row. */
-        NOMINATIONS
-    }
-
+    /** The guarantees that the run has broken. */
     final List<String> misses = new ArrayList<>();
-    final Set<Excuse> excuses = EnumSet.noneOf(Excuse.class);
-    final Set<Allowance> allowances = EnumSet.noneOf(Allowance.class);
+    /** The usual times and numbers of requests that it has exceeded. Their formulas are tight, so only fixed seeds judge them. */
+    final List<String> tightMisses = new ArrayList<>();
     /** What was drawn, and which checks applied. */
     final List<String> traits = new ArrayList<>();
+    /** Whether something took longer than it would without the limit of the manual that applied to it. */
+    boolean hasUsedLimit;
 
     void demand(boolean holds, String miss) {
         if (!holds) {
@@ -47,9 +20,25 @@ final class Verdict {
         }
     }
 
-    void demandWithin(long nanos, long bound, String what) {
-        if (nanos > bound) {
-            misses.add("%s after %d ms instead of %d ms".formatted(what, nanos / 1_000_000, bound / 1_000_000));
+    void demandTight(boolean holds, String miss) {
+        if (!holds) {
+            tightMisses.add(miss);
         }
+    }
+
+    /** Demands the usual time, or that of a stated limit, which the caller has chosen before the wait began. */
+    void demandTight(long nanos, long usual, long withLimits, String what) {
+        hasUsedLimit |= nanos > usual;
+        demandTight(nanos <= withLimits, describeDelay(what, nanos, withLimits));
+    }
+
+    static String describeDelay(String what, long nanos, long bound) {
+        return "%s after %d ms instead of %d ms".formatted(what, nanos / 1_000_000, bound / 1_000_000);
+    }
+
+    List<String> listAllMisses() {
+        List<String> all = new ArrayList<>(misses);
+        all.addAll(tightMisses);
+        return all;
     }
 }

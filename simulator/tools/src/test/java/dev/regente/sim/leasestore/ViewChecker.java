@@ -16,7 +16,6 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.leasestore.Deployment.Instance;
-import dev.regente.sim.leasestore.Verdict.Excuse;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -133,11 +132,9 @@ final class ViewChecker implements Checker {
         if (killed == null || !killed.equals(view.leader()) || before == null || before.leader() != null) {
             return;
         }
-        if (mayReadLastWrite.remove(node)) {
-            verdict.excuses.add(Excuse.LAST_WRITE_READ_LATE);
-        } else {
-            verdict.misses.add(node + " names the killed leader again, after " + before.reason());
-        }
+        verdict.hasUsedLimit = true;
+        verdict.demandTight(
+                mayReadLastWrite.remove(node), node + " names the killed leader again, after " + before.reason());
     }
 
     /** Finds the leader, and judges each instance that has stopped being unaware of one. */
@@ -174,11 +171,11 @@ final class ViewChecker implements Checker {
         long bound = withDrift(poll + 2 * deployment.slowestAnswer + deployment.timeout + blocked);
         long took = simulation.now() - since;
         Loss loss = lastLosses.get(instance.id);
-        if (took > bound && loss != null && (loss.leader().equals(leader.id) || loss.nanos() >= since)) {
-            verdict.excuses.add(Excuse.SECOND_POLL);
-            bound += withDrift(poll);
-        }
-        verdict.demandWithin(took, bound, instance.id + " names the leader");
+        // An instance that has lost heartbeats sees that the leader lives only between two reads.
+        boolean lacksHeartbeats = loss != null && (loss.leader().equals(leader.id) || loss.nanos() >= since);
+        String what = instance.id + " names the leader";
+        verdict.demandTight(took, bound, bound + (lacksHeartbeats ? withDrift(poll) : 0), what);
+        verdict.demand(took <= 2 * bound, Verdict.describeDelay(what, took, 2 * bound));
     }
 
     private Instance findLeader() {

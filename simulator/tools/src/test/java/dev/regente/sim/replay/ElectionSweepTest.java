@@ -63,6 +63,20 @@ class ElectionSweepTest {
         checkSeeds(nodes, 5, seed -> ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed));
     }
 
+    /** New seeds only print their times, so that a rare slow failover is seen. The figures of 0.14.0 are of the seeds 1 to 1000. */
+    @ParameterizedTest
+    @CsvSource({"bully, tokens, 452, 866", "bully, leased, 525, 881", "ring, tokens, 453, 920", "ring, leased, 525, 920"
+    })
+    void failoversTakeAsLongAsBefore(String algorithm, String safety, long medianMillis, long p99Millis) {
+        Failovers before = new Failovers(medianMillis, p99Millis);
+        Failovers now = Failovers.measure(algorithm, safety, Seeds.of(200, 1_000));
+        System.out.println("Failovers of " + algorithm + " at " + safety + ": " + now + "; with 0.14.0: " + before);
+        if (!Seeds.areNew()) {
+            assertThat(now.medianMillis()).isLessThan(medianMillis * 11 / 10);
+            assertThat(now.p99Millis()).isLessThan(p99Millis * 3 / 2);
+        }
+    }
+
     /** In these runs a leader resigns in favour of a node that a voter does not have among its members. */
     @ParameterizedTest
     @CsvSource({"BULLY, tokens, 4, 5389", "BULLY, leased, 5, 3193", "RING, leased, 4, 5849"})
