@@ -87,7 +87,7 @@ Ack(v, l) ==           \* it ends the campaign and the lead of v
 
 Install(l, next) == /\ cf' = [cf EXCEPT ![l] = next] /\ st' = [st EXCEPT ![l] = {l}]
                     /\ UNCHANGED <<pT, by, lt, won, err>>
-FirstChange(l) ==      \* it keeps the voters
+FirstChange(l) ==      \* it keeps the voters; a leader that has missed the first change makes it again
   /\ lt[l] > 0 /\ cf[l].t = 0
   /\ Install(l, [cf[l] EXCEPT !.t = lt[l], !.h = Then(@, cf[l].m), !.b = IsLost(l)])
 Change(l, next) ==
@@ -150,5 +150,6 @@ StopsOnMeeting ==
                         => ProvesStale(n, o)
 (* Reachability probes: each must be violated, otherwise the model does nothing. *)
 NeverChangedTwice == \A n \in Nodes : cf[n].v < 2
+NeverMissed == \A l, o \in Nodes : ~(cf[l].t = 0 /\ 0 < cf[o].t /\ cf[o].t < lt[l])
 NeverStopped == off = {}
 =============================================================================
