@@ -38,7 +38,6 @@ spec:
             - { name: REGENTE_BIND, value: "0.0.0.0:7101" }
             - { name: REGENTE_DATA, value: /data/regente }
             - { name: REGENTE_JOINIFRUNNING, value: "true" }
-            - { name: REGENTE_FOUNDSONLYWITHALL, value: "true" }
             - { name: REGENTE_KEY, value: /keys/cluster.key }
             - { name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_LIVENESS_INCLUDE, value: "livenessState,electionLive" }
             - { name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE, value: "readinessState,electionReady" }

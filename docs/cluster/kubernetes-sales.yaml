@@ -97,7 +97,6 @@ items:
                 - --id=$(ID)
                 - --peers=1=sales-1:7101,2=sales-2:7101,3=sales-3:7101
                 - --join
-                - --founds-only-with-all
                 - --bind=0.0.0.0:7101
                 - --data=/var/lib/regente/data
                 # a node without data starts only with your shop's time zone

@@ -33,7 +33,7 @@ final class ServerReplaceCommand implements Callable<Integer> {
     public Integer call() {
         ElectionBuilder builder = settings.createBuilderForReplacement();
         DiskReplacement replacement = new DiskReplacement("server", settings.data(), force);
-        Election election = replacement.configure(builder.foundsOnlyWithAll()).build();
+        Election election = replacement.configure(builder).build();
         try {
             election.start();
         } catch (ElectionStartException e) {

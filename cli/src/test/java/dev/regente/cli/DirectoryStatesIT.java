@@ -324,7 +324,7 @@ class DirectoryStatesIT {
 
     private static void start(int id, String itsPeers, Path data, String... options) {
         List<Object> words = new ArrayList<>(List.of("--id", id, "--peers", itsPeers, "--data", data));
-        words.addAll(List.of("--http", httpAddress(id), "--no-rehearsal", "--founds-only-with-all", "--timeout=3s"));
+        words.addAll(List.of("--http", httpAddress(id), "--no-rehearsal", "--timeout=3s"));
         words.addAll(List.of(options));
         Thread server = new Thread(() -> runServer(words.toArray()), "server-" + id);
         SERVERS.put(id, server);

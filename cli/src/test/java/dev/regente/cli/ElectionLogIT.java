@@ -43,8 +43,7 @@ import org.sqlite.SQLiteDataSource;
  * extra election, so further lines about leaders are allowed at INFO. Any other line, and so any warning, fails the test.
  */
 class ElectionLogIT {
-    /** The founder that votes first says this. The other may have found it running by then. */
-    private static final String FOUNDED = "INFO Node [13] has founded a new cluster without an answer from node 2.*";
+    private static final String WAITS_FOR_FOUNDERS = "INFO Node \\d does not vote yet: it founds a cluster only when.*";
 
     private static final String LEADER_LOG_LEVEL = "org.slf4j.simpleLogger.log.dev.regente.election.leader";
     private static final Pattern LINE = Pattern.compile("\\b(INFO|WARN|ERROR)\\b.*? - (.*)");
@@ -79,14 +78,11 @@ class ElectionLogIT {
 
         Election three = start(3, peers);
         assertThat(three.explain().toSentence()).startsWith("No leader: 1 of 3 voters is reachable, and 2 are needed.");
-        assertThat(three.whyMute().orElseThrow())
-                .contains("This is normal on a first start")
-                .endsWith("must run before this node can vote");
+        await(() -> loggedLines().toString().contains("It is waiting for nodes 1 and 2 to start"), this::loggedLines);
         Election one = start(1, peers);
-        awaitLeader(three, one);
+        await(() -> three.explain().toSentence().contains("It is waiting for node 2 to start"), three::explain);
         Election two = start(2, peers);
         awaitLeader(three, one, two);
-        await(() -> loggedLines().stream().anyMatch(line -> line.matches(FOUNDED)), this::loggedLines);
         assertLogged("1-start.txt");
 
         three.control().isolate(true);
@@ -335,7 +331,7 @@ class ElectionLogIT {
     private List<String> unexpectedLines(List<String> expected) {
         return loggedLines().stream()
                 .filter(line -> !expected.contains(line) && !line.matches(CAUSED_BY_LOAD))
-                .filter(line -> !line.matches(FOUNDED))
+                .filter(line -> !line.matches(WAITS_FOR_FOUNDERS))
                 .toList();
     }
 

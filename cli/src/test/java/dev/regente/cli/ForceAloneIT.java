@@ -92,7 +92,6 @@ class ForceAloneIT {
                 .node(id)
                 .peers(String.join(",", places.subList(0, listed)))
                 .security(Security.key(Path.of(key)))
-                .foundsOnlyWithAll()
                 .withoutWarmUp()
                 .data(data(id));
     }

@@ -49,7 +49,6 @@ class LoggedAddCommandIT {
         Election node = Election.builder("orders")
                 .node(id)
                 .peers(peers)
-                .foundsOnlyWithAll()
                 .withoutWarmUp()
                 .data(directory.resolve("disk" + nodes.size()))
                 .build();

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  *
  * <pre>{@code
  * Members members = election.members();
- * // First start node 4, with the members and itself as its peers, and with foundsOnlyWithAll().
+ * // First start node 4, with the members and itself as its peers.
  * members.add(4, "10.0.0.4:7101", step -> log.info(step));
  * members.remove(2, step -> {});
  * }</pre>

@@ -170,11 +170,14 @@ class CombinedFeaturesIT {
         start(node(5, 5));
         running.values().forEach(node -> awaitNonVotingReason(node, ".*from nodes 1, 3 and 4.*"));
         stop(2, 5);
-        for (int id = 1; id <= 3; id++) {
+        for (int id = 1; id <= 4; id++) {
             start(node(id, 5));
         }
-        awaitVoters(List.copyOf(running.values()));
-        start(node(4, 5));
+        List<Election> founders = List.copyOf(running.values());
+        // With another safety level, node 5 answers that it is new, but gets no connection.
+        start(node(5, 5).data(directory.resolve("unconnected")).safety(Safety.TOKENS));
+        await(() -> founders.stream().anyMatch(Election::isLeader));
+        stop(5);
 
         Election late = start(node(5, 5));
 

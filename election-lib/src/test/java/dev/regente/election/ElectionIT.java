@@ -160,8 +160,9 @@ class ElectionIT {
 
     @Test
     void joiningNodeAnnouncesItsPriorityAndTakesLead() throws Exception {
-        start(2);
-        start(3);
+        startAll();
+        awaitVoters(List.copyOf(nodes.values()));
+        nodes.remove(1).close();
         awaitAgreement(2, 3);
         Preemption policy = Preemption.afterStable(Duration.ofMillis(350));
         nodes.put(1, nodeBuilder(1).priority(10).preemption(policy).build().start());
@@ -171,6 +172,7 @@ class ElectionIT {
 
     @Test
     void witnessVotesButDoesNotLead() throws Exception {
+        peers = peers.replaceFirst(",2=[^,]*", "");
         start(1);
         nodes.put(3, nodeBuilder(3).role(Role.WITNESS).build().start());
         assertThat(awaitAgreement(1, 3)).isEqualTo(1);
@@ -286,6 +288,7 @@ class ElectionIT {
     /** The election works, but the application of the leader cannot start its work. */
     @Test
     void leaderStepsDownIfOnElectedFails() throws Exception {
+        peers = peers.substring(peers.indexOf("2="));
         Counters counters = new Counters();
         List<String> failed = calls.computeIfAbsent(3, any -> new CopyOnWriteArrayList<>());
         nodes.put(

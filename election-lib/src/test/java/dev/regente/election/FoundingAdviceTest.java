@@ -39,7 +39,6 @@ class FoundingAdviceTest {
                 false,
                 false,
                 new Decision.Edit(voters, awaitsVote, join, false, false, Set.of(), Set.of(), silent),
-                Set.of(),
                 Map.of());
         FoundingMessages messages = new FoundingMessages(
                 new OperatorCommands(local.config(), local.options, false),

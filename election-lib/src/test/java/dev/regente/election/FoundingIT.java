@@ -235,17 +235,27 @@ class FoundingIT {
     }
 
     @Test
-    void logSaysWhenAClusterIsFoundedWithoutAVoter() throws Exception {
+    void newNodesWaitForAllVotersAndSayWhatToDoIfOneIsGone() throws Exception {
+        String advice =
+                "It is waiting for node 3 to start with the same peers. If a machine is gone for good, take it out"
+                        + " of the peers of all nodes, and restart them";
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
-            for (int id = 1; id <= 2; id++) {
-                start(id, peers(1, 2, 3), ElectionBuilder::foundsOnlyWithAll);
-            }
-            elections.values().forEach(node -> awaitNotReady(node, "It is waiting for node 3 to start"));
-            stopAll();
             start(1, peers(1, 2, 3));
             start(2, peers(1, 2, 3));
-            await(() -> log.has("has founded a new cluster without an answer from node 3"), () -> log.lines);
+            elections.values().forEach(node -> awaitNotReady(node, advice));
+            await(() -> log.has(advice), () -> log.lines);
         }
+        assertThat(tokens).isEmpty();
+
+        restartAll(1, 2);
+        awaitReady(1, 2);
+    }
+
+    @Test
+    void restoreNeedsOnlyAMajority() throws Exception {
+        start(1, peers(1, 2, 3), ElectionBuilder::restored);
+        start(2, peers(1, 2, 3), ElectionBuilder::restored);
+        await(() -> elections.values().stream().anyMatch(Election::isLeader));
     }
 
     @Test
@@ -683,7 +693,7 @@ class FoundingIT {
         awaitReady(1);
         stop(1);
         for (int id = 3; id >= 1; id--) {
-            start(id, peers(1, 2, 3), node -> node.restored().foundsOnlyWithAll());
+            start(id, peers(1, 2, 3), ElectionBuilder::restored);
         }
         awaitReady(1, 2, 3);
     }

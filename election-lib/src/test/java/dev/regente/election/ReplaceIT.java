@@ -145,14 +145,12 @@ class ReplaceIT {
         stop(1);
         copyFirstNode();
         Election second = start(2);
-        awaitVoters(List.of(start(1), second));
-        Election third = start(3);
-        await(() -> mute(third).isEmpty(), third::explain);
+        awaitVoters(List.of(start(1), second, start(3)));
         stop(1);
         stop(3);
         restoreFirstNode();
         Election again = start(1);
-        await(() -> mute(again).contains("waits for the records of [n3]"), again::explain);
+        await(() -> mute(again).contains("waits to hear whether [n3] knew another one"), again::explain);
         awaitVoters(List.of(again, second, start(3)));
     }
 
@@ -237,15 +235,15 @@ class ReplaceIT {
     }
 
     @Test
-    void replacementsThatFoundOnlyWithAllWaitForTheSurvivor() throws Exception {
+    void replacementsWaitForTheSurvivor() throws Exception {
         awaitVoters(List.of(start(1), start(2), start(3)));
         for (int id = 1; id <= 3; id++) {
             stop(id);
         }
         wipe(2);
         wipe(3);
-        Election second = startReplacement(2, true);
-        Election third = startReplacement(3, true);
+        Election second = startReplacement(2);
+        Election third = startReplacement(3);
         for (Election each : List.of(second, third)) {
             await(() -> each.control().reachableVoters().orElse(0) == 2, each::explain);
         }
@@ -257,21 +255,12 @@ class ReplaceIT {
     }
 
     @Test
-    void replacementsFoundAClusterWithAMajorityOrWithAllIfTheyMust() throws Exception {
-        awaitVoters(List.of(startReplacement(1, false), startReplacement(2, false)));
-        for (int id = 1; id <= 2; id++) {
-            stop(id);
-            wipe(id);
-        }
-
-        awaitVoters(List.of(startReplacement(1, true), startReplacement(2, true), startReplacement(3, true)));
+    void replacementsFoundAClusterIfAllAreNew() throws Exception {
+        awaitVoters(List.of(startReplacement(1), startReplacement(2), startReplacement(3)));
     }
 
-    private Election startReplacement(int id, boolean foundsOnlyWithAll) throws ElectionStartException {
-        ElectionBuilder builder = nodeBuilder(id).replacesLostDisk();
-        Election node = (foundsOnlyWithAll ? builder.foundsOnlyWithAll() : builder)
-                .build()
-                .start();
+    private Election startReplacement(int id) throws ElectionStartException {
+        Election node = nodeBuilder(id).replacesLostDisk().build().start();
         running.put(id, node);
         return node;
     }

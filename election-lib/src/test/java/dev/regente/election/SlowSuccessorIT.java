@@ -52,6 +52,18 @@ class SlowSuccessorIT {
         ((ProcessFileSystem) slowDirectory.getFileSystem()).setBeforeFsync(action);
     }
 
+    /** Founds the cluster, and leaves node 3 stopped. */
+    private Election electNode2(Preemption preemption) throws Exception {
+        Election first = start(1, preemption);
+        Election second = start(2, preemption);
+        start(3, Preemption.sticky());
+        awaitVoters(nodes);
+        nodes.remove(2).close();
+        reasonsOfNode3.clear();
+        await("node 2 leads", () -> second.isLeader() || first.handOff(2).join().done());
+        return second;
+    }
+
     private Election start(int id, Preemption preemption) throws Exception {
         Election node = Election.builder("slow")
                 .node(id)
@@ -74,8 +86,7 @@ class SlowSuccessorIT {
     @Test
     void preferredLeaderAsksOnlyOnceItsDiskIsFast() throws Exception {
         Preemption preemption = Preemption.afterStable(TIMEOUT.multipliedBy(4));
-        start(1, preemption);
-        await("node 2 leads", start(2, preemption)::isLeader);
+        electNode2(preemption);
         setBeforeFsync(() -> new CompletableFuture<Void>()
                 .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join());
@@ -92,9 +103,7 @@ class SlowSuccessorIT {
 
     @Test
     void removalOfTheLeaderStopsWhenNoFollowerWins() throws Exception {
-        start(1, Preemption.sticky());
-        Election leader = start(2, Preemption.sticky());
-        await("node 2 leads", leader::isLeader);
+        Election leader = electNode2(Preemption.sticky());
         start(3, Preemption.sticky());
         awaitVoters(nodes);
         // Node 3 cannot store its vote for itself before node 2 has won again.

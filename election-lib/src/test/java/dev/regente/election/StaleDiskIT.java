@@ -182,12 +182,11 @@ class StaleDiskIT {
         start(1, peers(1));
         awaitLeaderAmong(1);
         addObserver(1, 2);
-        String advice = addObserver(1, 3);
+        assertThat(addObserver(1, 3)).contains("the members and itself as its peers");
         stop(1);
 
         for (int id : new int[] {2, 3}) {
-            ElectionBuilder node = node(id, peers(1, 2, 3));
-            start(id, advice.contains("foundsOnlyWithAll()") ? node.foundsOnlyWithAll() : node);
+            start(id, peers(1, 2, 3));
         }
         for (int id : new int[] {2, 3}) {
             Election added = running.get(id);
@@ -219,7 +218,7 @@ class StaleDiskIT {
         assertThatThrownBy(() -> start(1, peers(1, 2, 3)))
                 .hasMessageContaining("Move the directory away, keep it, and run 'regente node replace");
         move("n1", "damaged");
-        start(1, node(1, peers(1, 2, 3)).replacesLostDisk().foundsOnlyWithAll());
+        start(1, node(1, peers(1, 2, 3)).replacesLostDisk());
         awaitLeaderAmong(1, 2, 3);
     }
 

@@ -96,8 +96,7 @@ final class OperatedServers implements AutoCloseable {
                 "--demo-data",
                 "--no-rehearsal",
                 "--timeout=5s",
-                "--preemption=sticky",
-                "--founds-only-with-all");
+                "--preemption=sticky");
         options.put(id, join(join(own, commonOptions.apply(id)), List.of(more)));
         startAgain(id);
     }

@@ -12,7 +12,6 @@ import java.util.Set;
  * @param isMovedCopy whether the data directory is a copy at another address, which dials only what its settings list
  * @param awaitsMembers whether this node founds nothing yet, because a member that knows its lost disk may be about to
  *     connect (rule F2)
- * @param foundedWithout the voters that had not answered when this process founded the cluster
  * @param foreign the reachable nodes of another cluster of this name, each with its voters (rule F6)
  */
 public record Decision(
@@ -22,7 +21,6 @@ public record Decision(
         boolean isMovedCopy,
         boolean awaitsMembers,
         Edit edit,
-        Set<NodeId> foundedWithout,
         Map<NodeId, Voters> foreign)
         implements Notice {
 
@@ -81,7 +79,6 @@ public record Decision(
     }
 
     Decision with(Plan other) {
-        return new Decision(
-                other, hasChangedMembers, termFloor, isMovedCopy, awaitsMembers, edit, foundedWithout, foreign);
+        return new Decision(other, hasChangedMembers, termFloor, isMovedCopy, awaitsMembers, edit, foreign);
     }
 }

@@ -13,7 +13,6 @@ import java.util.TreeMap;
  * @param hasRingOrder whether the order of the voters must be equal on all nodes
  * @param hasLog whether kernels are attached, whose data must never mix with that of another cluster
  * @param joins whether a node without a vote asks a running cluster to add it
- * @param foundsOnlyWithAll whether a new node founds nothing until all voters have answered that they are new
  * @param lookNanos how long a node waits at its start for voters that do not answer
  * @param leaseNanos how long a leader may rely on an acknowledgement of this node
  */
@@ -25,7 +24,6 @@ public record FoundingSettings(
         boolean hasLog,
         Disk disk,
         boolean joins,
-        boolean foundsOnlyWithAll,
         long lookNanos,
         long leaseNanos) {
 

@@ -9,8 +9,7 @@ import java.util.TreeSet;
  *
  * @param voters the voters with which the elections run; a node that is not among them observes
  * @param hold why the node may neither vote nor lead
- * @param concerned the nodes that {@code hold} is about. Without a hold, the silent voters without which a new node
- *     would found the cluster
+ * @param concerned the nodes that {@code hold} is about
  */
 public record Plan(Voters voters, Lineage lineage, Basis basis, Hold hold, Set<NodeId> concerned) {
 
@@ -20,7 +19,7 @@ public record Plan(Voters voters, Lineage lineage, Basis basis, Hold hold, Set<N
         OWN,
         /** They are those of a cluster that a new node has seen. The node must not found a cluster with them. */
         SEEN,
-        /** They are those of a replacement disk that founds only with all voters, and not all have answered that they are new. */
+        /** They are those of a replacement disk, and not all of them have answered that they are new. */
         REPLACEMENT
     }
 

@@ -37,9 +37,8 @@ public final class MemberClient implements ClusterClient {
     public static final String CHECK_DATA =
             "Before you give up a data directory, see \"Which side has the data\" in docs/library/recovery.md";
 
-    /** Ends each advice to start a new node. Without it, two such nodes that reach no member can found a second cluster. */
-    public static final String AS_NEW_NODE =
-            "the members and itself as its peers, and with --founds-only-with-all (foundsOnlyWithAll() in code)";
+    /** Ends each advice to start a new node. Nodes that list only each other would found a second cluster. */
+    public static final String AS_NEW_NODE = "the members and itself as its peers";
 
     /** A report of progress in which only numbers have changed is repeated no more often than this. */
     private static final long REPORT_NANOS = 5_000_000_000L;

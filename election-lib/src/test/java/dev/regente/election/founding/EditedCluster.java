@@ -87,7 +87,6 @@ final class EditedCluster {
     final Set<String> reached = new TreeSet<>();
 
     FoundingInvariants invariants = new FoundingInvariants(this);
-    boolean foundsOnlyWithAll;
     /** The machines whose settings declare each new disk a replacement, even if they have lost nothing. */
     Set<Integer> declaresReplacement = Set.of();
     /** The machines that all lists of peers name as observers. */

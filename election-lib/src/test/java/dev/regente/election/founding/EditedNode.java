@@ -93,7 +93,6 @@ final class EditedNode {
                 cluster.kind.hasLog,
                 disk.declared,
                 joins,
-                cluster.foundsOnlyWithAll,
                 2 * SECOND,
                 usual.barrierNanos());
         founding = new FoundingKernel(settings);

@@ -75,7 +75,7 @@ class EmptyMajorityTest {
 
     @ParameterizedTest
     @CsvSource({"1", "3"})
-    void disklessMajorityGoesOnIfTheSurvivorStopsBeforeItConnects(int survivor) {
+    void disklessNodesThatHaveSeenASurvivorFoundAgainOnceItHasRestartedToo(int survivor) {
         EditedCluster cluster = new EditedCluster(Kind.DISKLESS, false, 0);
         new RandomOperator(cluster, 0).restartAll(THREE);
         List<Integer> others = List.of(2, 4 - survivor);
@@ -84,7 +84,10 @@ class EmptyMajorityTest {
         cluster.run(500 * MILLI);
         cluster.stop(survivor);
         cluster.run(4 * SECOND);
-        cluster.check(cluster.leaders().size() == 1, "one of the restarted nodes leads");
+        cluster.check(cluster.leaders().isEmpty(), "the survivor might only be cut off");
+        cluster.start(survivor, THREE, false);
+        cluster.run(4 * SECOND);
+        cluster.check(cluster.areReadyVoters(THREE), "all three vote");
     }
 
     /** Judges the election that is open from the start. One that opens later is an exception in {@code recovery.md}. */

@@ -37,30 +37,27 @@ class FoundingInvariantsTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DISKLESS")
-    void newNodesThatMissARunningMemberAreReported(Kind kind) {
+    void newNodesThatFoundBesideAMemberAreReported(Kind kind) {
         EditedCluster cluster = found(kind, ONE);
-        loseAnswersOfMember(cluster);
-        startNewNodes(cluster);
+        startNewNodesThatTakeTheMemberForNew(cluster);
         assertBreaks(cluster, FOUNDED_BESIDE_MEMBER);
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DISKLESS")
-    void replacementsThatMissARunningMemberAreReported(Kind kind) {
+    void replacementsThatFoundBesideAMemberAreReported(Kind kind) {
         EditedCluster cluster = found(kind, ONE);
         cluster.declaresReplacement = Set.of(2, 3);
-        loseAnswersOfMember(cluster);
-        startNewNodes(cluster);
+        startNewNodesThatTakeTheMemberForNew(cluster);
         assertBreaks(cluster, FOUNDED_BESIDE_MEMBER);
     }
 
     @Test
-    void newNodesThatIgnoreFoundsOnlyWithAllAreReported() {
+    void runThatWasDrawnWithoutExceptionsGetsNoExemption() {
         EditedCluster cluster = found(Kind.PLAIN, ONE);
-        cluster.stop(1);
-        startNewNodes(cluster);
-        cluster.foundsOnlyWithAll = true; // The nodes have read their settings, so only the checks see this.
-        assertBreaks(cluster, FOUNDED_BESIDE_MEMBER);
+        cluster.invariants.allowsExemptions = false;
+        List.of(2, 3).forEach(machine -> cluster.start(machine, List.of(2, 3), false));
+        assertBreaks(cluster, "a careful operator never causes FOUNDED_APART");
     }
 
     private static EditedCluster found(Kind kind, List<Integer> voters) {
@@ -70,14 +67,13 @@ class FoundingInvariantsTest {
         return cluster;
     }
 
-    /** Cuts node 1 off, while the checks take the network for healthy. */
-    private static void loseAnswersOfMember(EditedCluster cluster) {
-        cluster.partition(Set.of(1));
-        cluster.calmSince = 0;
-    }
-
-    private static void startNewNodes(EditedCluster cluster) {
-        List.of(2, 3).forEach(machine -> cluster.start(machine, THREE, false));
+    /** Node 1 answers with an empty directory, while the checks see its own. */
+    private static void startNewNodesThatTakeTheMemberForNew(EditedCluster cluster) {
+        EditedCluster.Disk own = cluster.disks.get(1);
+        cluster.wipe(1);
+        THREE.forEach(machine -> cluster.start(machine, THREE, false));
+        cluster.running.get(1).delayConnections(20 * SECOND);
+        cluster.disks.put(1, own);
     }
 
     private static void assertBreaks(EditedCluster cluster, String promise) {

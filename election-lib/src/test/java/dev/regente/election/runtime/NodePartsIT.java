@@ -397,7 +397,6 @@ class NodePartsIT {
                     false,
                     FoundingSettings.Disk.ORDINARY,
                     false,
-                    false,
                     3_600 * ToyNode.SECOND,
                     0));
             Map<String, Store> stores = Map.of(FoundingKernel.STORE, new MemoryStore());

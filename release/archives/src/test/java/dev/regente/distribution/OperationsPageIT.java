@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class OperationsPageIT {
     private static final String MEMBERS = "Another machine, more or fewer machines";
+    private static final String OPTIONS = "/etc/regente/server.options";
     private static final String UPGRADE = "An upgrade, one node at a time";
 
     private final NavigableMap<Integer, Machine> nodes = new TreeMap<>();
@@ -186,7 +187,15 @@ class OperationsPageIT {
         for (Map.Entry<Integer, Machine> node : nodes.entrySet()) {
             Machine machine = node.getValue();
             String before = machine.run("cat /run/regente.pid");
+            // Release 0.14 installed this option, and operators have edited the lines around it.
+            machine.run("sed -i 's/^--join$/--join --founds-only-with-all # ours\\n  --founds-only-with-all=true/' "
+                    + OPTIONS);
+            assertThat(machine.run("cat " + OPTIONS)).contains("--founds-only-with-all");
             machine.run(page.block(UPGRADE, node.getKey() == 1 ? 1 : 2));
+            assertThat(machine.run("cat " + OPTIONS))
+                    .doesNotContain("founds-only", "=true")
+                    .contains("--join  # ours", "--id=" + node.getKey(), "--timeout=2s");
+            machine.run("sed -i 's/^--join .*/--join/' " + OPTIONS);
             assertThat(machine.run("cat /run/regente.pid")).isNotEqualTo(before);
             machine.run(page.block(UPGRADE, 3, "N=" + node.getKey()));
             ledger.sell(node.getKey());

@@ -67,14 +67,15 @@ class AbsentServerIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void everyKindOfRequestSucceeds(boolean wasComplete) throws Exception {
+    void everyKindOfRequestSucceeds(boolean isRestarted) throws Exception {
         try (TestCluster cluster =
                 new TestCluster(dir, 3, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--cluster=test"))) {
-            if (wasComplete) {
-                start(cluster, 3);
-                List.of(1, 2, 3).forEach(cluster::stop);
+            start(cluster, 3);
+            cluster.stop(3);
+            if (isRestarted) {
+                List.of(1, 2).forEach(cluster::stop);
+                start(cluster, 2);
             }
-            start(cluster, 2);
             await("node 2 serves", () -> cluster.serves(2));
             Map<String, String> tokens =
                     Map.of("seller", logIn(cluster, TestCluster.ANA), "manager", logIn(cluster, TestCluster.LUCAS));

@@ -89,7 +89,7 @@ class EditedPeersIT {
 
     @Test
     void shopGrowsAndShrinksWithRetainedDirectories() throws Exception {
-        try (TestCluster cluster = createCluster(5, "--join", "--founds-only-with-all")) {
+        try (TestCluster cluster = createCluster(5, "--join")) {
             for (int size : List.of(1, 3, 5, 3)) {
                 // The new servers come up first.
                 for (int id = size; id >= 1; id--) {

@@ -31,12 +31,6 @@ public final class MemberOptions {
                     + " option.")
     private boolean joins;
 
-    @Option(
-            names = "--founds-only-with-all",
-            description = "Found a new cluster only when all voters have answered that they are new. All nodes may have"
-                    + " this option.")
-    private boolean foundsOnlyWithAll;
-
     /** Applies the options to the builder. */
     public void describe(ElectionBuilder builder) {
         if (instanceName != null) {
@@ -44,9 +38,6 @@ public final class MemberOptions {
         }
         if (joins) {
             builder.joinIfRunning();
-        }
-        if (foundsOnlyWithAll) {
-            builder.foundsOnlyWithAll();
         }
         if (changedBy != null) {
             builder.membersChangedBy(changedBy);

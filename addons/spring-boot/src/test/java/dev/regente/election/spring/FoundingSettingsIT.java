@@ -34,8 +34,6 @@ class FoundingSettingsIT {
                                 "REGENTE_DATA",
                                 data.toString(),
                                 "REGENTE_JOINIFRUNNING",
-                                "true",
-                                "REGENTE_FOUNDSONLYWITHALL",
                                 "true")));
         try (var context = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)

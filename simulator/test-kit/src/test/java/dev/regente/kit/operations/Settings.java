@@ -33,7 +33,6 @@ final class Settings {
         draw("attached", hasVoters && !has("named"), "no no no no followsMembers fixedMembers");
         draw("witness", hasVoters && number("voters") > 1, "no no yes");
         draw("observer", hasVoters, "no no yes");
-        draw("foundsOnlyWithAll", hasVoters, "no no yes");
         draw("joinIfRunning", canChangeMembers(), "no no yes");
         draw("updatesPeers", canChangeMembers(), "no yes yes");
         draw("preemption", true, hasVoters ? "sticky sticky manual 2600 4000" : "sticky manual");
