@@ -19,11 +19,11 @@ final class EventLimit {
 
     /** Throws a {@link ScenarioException} if something repeats so often that the run cannot reach its end. */
     static void requireReachableEnd(Scenario scenario, SystemUnderTest system) {
-        if (scenario.stop() != null) {
-            return;
-        }
         Scenario.Cluster cluster = scenario.cluster();
-        long until = scenario.untilNanos();
+        // A run with stop may end long before until, but hardly before its warm-up and its first timeout have passed.
+        long until = scenario.stop() == null
+                ? scenario.untilNanos()
+                : Math.min(scenario.untilNanos(), Math.max(scenario.warmUpNanos(), cluster.timeoutNanos()));
         if (cluster.heartbeatNanos() > 0 && system.hasPeriodicTimers(cluster)) {
             String key = cluster.timeoutNanos() < cluster.heartbeatNanos() ? "cluster.timeout" : "cluster.heartbeat";
             long period = Math.min(cluster.timeoutNanos(), cluster.heartbeatNanos());

@@ -31,6 +31,12 @@ class InputLimitsTest extends CommandTest {
     }
 
     @Test
+    void aliasMayBeAKey() {
+        assertThat(ScenarioYaml.read("x", "{ until: &end 5s, expect: { leader-at: { *end : 3 } } }"))
+                .isEqualTo(ScenarioYaml.read("x", "{ until: 5s, expect: { leader-at: { 5s: 3 } } }"));
+    }
+
+    @Test
     void aliasesOfAliasesAreLimited() throws IOException {
         StringBuilder text = new StringBuilder("a0: &a0 [x]\n");
         for (int i = 1; i < 40; i++) {
@@ -45,6 +51,7 @@ class InputLimitsTest extends CommandTest {
             faults: [{ at: 1s, crash: *leader }]                           | line 1, column 27: *leader needs
             faults: &all [*all]                                            | *all needs a complete value
             cluster: { heartbeat: 1ns }                                    | cluster.heartbeat: 1ns repeats too often
+            { cluster: { heartbeat: 1ns }, stop: { when: elected } }       | cluster.heartbeat: 1ns repeats too often
             cluster: { algorithm: raft-like, timeout: 1ns }                | cluster.timeout: 1ns repeats too often
             faults: [{ at: 1s, flap: 1->2, up: 1ns, down: 1ns, for: 10s }] | repeats too often
             workload: { app: register, rate: 999999/s }                    | workload.rate: 999999/s repeats too often
