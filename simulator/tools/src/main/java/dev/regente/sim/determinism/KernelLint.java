@@ -156,6 +156,14 @@ public final class KernelLint {
         }
     }
 
+    private void addStaticState(String type, String field) {
+        Finding finding = new Finding(
+                type.replace('/', '.'), field, 0, STATIC_STATE, "make it a field of the kernel, saved by save()");
+        if (!findings.contains(finding)) {
+            findings.add(finding);
+        }
+    }
+
     private InputStream openClassFile(String type) {
         String file = type + ".class";
         return loader == null ? ClassLoader.getSystemResourceAsStream(file) : loader.getResourceAsStream(file);
@@ -189,8 +197,7 @@ public final class KernelLint {
             if (isStatic
                     && (!isFinal || ForbiddenApis.isMutableType(descriptor))
                     && (access & Opcodes.ACC_SYNTHETIC) == 0) {
-                findings.add(new Finding(
-                        className(), name, 0, STATIC_STATE, "make it a field of the kernel, saved by save()"));
+                addStaticState(type, name);
             }
             return null;
         }
@@ -205,7 +212,10 @@ public final class KernelLint {
             if ((access & Opcodes.ACC_SYNCHRONIZED) != 0) {
                 addFinding(name, 0, "is synchronized", ForbiddenApis.THREADS);
             }
-            return new MethodScanner(name);
+            // A static method may only fill a constant table while its class is initialized.
+            boolean mayInitialize = (access & Opcodes.ACC_STATIC) != 0 && !name.matches("lambda\\$(?!static\\$).*");
+            MethodScanner scanner = new MethodScanner(name);
+            return mayInitialize ? scanner : new StaticContentChanges(scanner, KernelLint.this::addStaticState);
         }
 
         private void addFinding(String method, int line, String what, String instead) {

@@ -1,6 +1,7 @@
 package dev.regente.sim.determinism;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.bully.ClassicBully;
@@ -9,6 +10,7 @@ import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 @Tag("jdk")
 class KernelLintTest {
@@ -62,6 +65,49 @@ class KernelLintTest {
         @Override
         public void on(Event<String> event, Host<String> host) {
             host.startTimer("T", count, ++count);
+        }
+    }
+
+    private static final class SharedContents extends Base {
+        private static final List<String> SEEN = new ArrayList<>();
+        private static final Map<String, Long> VOTES = new TreeMap<>();
+        private static final long[] COUNTS = new long[2];
+
+        @Override
+        public void on(Event<String> event, Host<String> host) {
+            SEEN.add("event " + event);
+            SEEN.forEach(each -> VOTES.merge(each, 1L, Long::sum));
+            COUNTS[SEEN.size() - 1]++;
+        }
+    }
+
+    private static final class Tables extends Base {
+        private static final Map<String, Long> DELAYS = new TreeMap<>();
+        private static final long[] STEPS = {1, 2};
+        private final Map<String, Long> delays = new TreeMap<>();
+        private final long[] steps = new long[2];
+
+        static {
+            define("T");
+        }
+
+        private static void define(String timer) {
+            DELAYS.put(timer, 5L);
+        }
+
+        @Override
+        public void on(Event<String> event, Host<String> host) {
+            delays.putAll(DELAYS);
+            delays.put("U", DELAYS.get("T"));
+            (delays.isEmpty() ? delays : new TreeMap<>(DELAYS)).clear();
+            steps[0] += STEPS[1];
+        }
+    }
+
+    private static final class UserOfLibrary extends Base {
+        @Override
+        public void on(Event<String> event, Host<String> host) {
+            LoggerFactory.getLogger("kernel").trace("event");
         }
     }
 
@@ -110,6 +156,23 @@ class KernelLintTest {
         assertThat(KernelLint.scan(Talker.class))
                 .extracting(KernelLint.Finding::what)
                 .contains("uses System.out", "locks", "uses Thread.yield");
+    }
+
+    @Test
+    void changeOfAStaticCollectionOrArrayIsFoundButNotAConstantTable() {
+        assertThat(KernelLint.scan(SharedContents.class))
+                .extracting(KernelLint.Finding::method)
+                .containsExactlyInAnyOrder("SEEN", "VOTES", "COUNTS");
+        assertThat(KernelLint.scan(Tables.class)).isEmpty();
+    }
+
+    @Test
+    void staticStateOfALibraryStopsOnlyASearch() {
+        UserKernelChecks.requireNoStaticState(UserOfLibrary.class);
+        assertThatThrownBy(() -> UserKernelChecks.requireNoStaticStateInAnyClass(UserOfLibrary.class))
+                .hasMessageContainingAll("LoggerFactory.", "is static");
+        assertThatThrownBy(() -> UserKernelChecks.requireNoStaticState(SharedContents.class))
+                .hasMessageContaining("is static");
     }
 
     @Test

@@ -59,7 +59,7 @@ final class ScenarioCluster implements ExploredCluster {
             throw new ScenarioException("system " + scenario.system() + " runs " + parts.size()
                     + " kernels on each node; explore supports only one kernel per node");
         }
-        UserKernelChecks.requireNoStaticState(scenario);
+        UserKernelChecks.findUserKernelClass(scenario).ifPresent(UserKernelChecks::requireNoStaticStateInAnyClass);
         this.part = parts.get(0).name();
         this.confirms =
                 parts.get(0).kernel() instanceof ElectionKernel || parts.get(0).kernel() instanceof LeaseKernel;
