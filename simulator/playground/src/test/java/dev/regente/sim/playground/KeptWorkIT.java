@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** A reader's run outlasts links, saved files, other settings and the buttons of the browser. */
 class KeptWorkIT extends PlaygroundFixture {
@@ -120,6 +122,56 @@ class KeptWorkIT extends PlaygroundFixture {
         browser.await("!document.querySelector('dialog[open]')");
         openFile(saved);
         assertThat(browser.evaluate("playground.page.run.course.choices")).isEqualTo(moves);
+        assertThat(browser.drainConsoleErrors()).isEmpty();
+    }
+
+    @Test
+    void keysThatStepNeitherChangeASettingNorPressAClickedButton() {
+        open(page());
+        kill(5);
+        Object moves = browser.evaluate("playground.page.run.course.choices");
+        browser.focus("#setup [name=nodes]");
+        for (Keys key : List.of(Keys.ARROW_RIGHT, Keys.ARROW_LEFT, Keys.PAGE_UP, Keys.PAGE_DOWN)) {
+            browser.pressKeys(key);
+            browser.evaluate("playground.page.choosing");
+            assertThat(header()).as(key.name()).contains(" 5 ");
+        }
+        pause();
+        browser.pressKeys(Keys.ARROW_DOWN);
+        browser.evaluate("playground.page.choosing");
+        redraw();
+        assertThat(header()).contains(" 6 ");
+        browser.click("#undo");
+        browser.pressKeys(Keys.SPACE);
+        assertThat(browser.evaluate("playground.page.run.course.choices")).isEqualTo(moves);
+        assertThat(browser.evaluate("playground.page.playing")).isEqualTo(true);
+
+        browser.click("#to-textbook");
+        browser.await("!playground.page.textbook.busy");
+        browser.click("#textbook [data-act=noticeTool]");
+        browser.pressKeys(Keys.SPACE);
+        browser.awaitText("#book-place", "Round 1 ");
+    }
+
+    @Test
+    void timeOfALinkStaysWithinItsRun() {
+        open(page());
+        for (Map.Entry<String, Long> each : List.of(Map.entry("1e15", 3000L), Map.entry("-5", 0L))) {
+            enter((String) browser.evaluate("Sharing.link({yaml: '{ until: 3s, cluster: { nodes: 3 } }', choices: [],"
+                    + " time: " + each.getKey() + "})"));
+            assertThat(browser.evaluateLong("playground.time")).isEqualTo(each.getValue());
+            assertThat(browser.readText("h1")).isNotEqualTo("Regente");
+        }
+        assertThat(browser.evaluateLong("""
+                (({timeline}) => {
+                  let labels = 0;
+                  timeline.pen.fillText = () => labels++;
+                  timeline.span = 1e9;
+                  timeline.drawScale();
+                  return labels;
+                })(playground.page)"""))
+                .as("labels of the time line of a long run")
+                .isBetween(2L, 24L);
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 

@@ -5,6 +5,8 @@
 class Run {
   /** The milliseconds of the run that are computed in advance. */
   static AHEAD = 1500;
+  /** The latest time, in milliseconds, whose nanoseconds are still an exact number. */
+  static LATEST = 9e9;
   static MAX_COURSES = 3;
   /** The steps of Undo that outlast the opening of another run. */
   static KEPT_STEPS = 30;

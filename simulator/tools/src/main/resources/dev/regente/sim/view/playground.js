@@ -66,10 +66,11 @@ class Playground {
     this.textbook.leave();
     this.choices.close();
     this.say(this.words.busy);
-    try { await this.run.open(request, undoable ? this.time : undefined); } finally { this.say(""); }
+    const time = Math.min(Math.max(0, Number(request?.time) || 0), Run.LATEST); // anybody can make a link
+    try { await this.run.open(request && {...request, time}, undoable ? this.time : undefined); } finally { this.say(""); }
     const {film, course} = this.run, warning = course.warning || request?.shared && !request.check && this.words.unverified;
     if (warning) this.say(warning, true);
-    this.time = request ? request.time || 0 : film.end;
+    this.time = !request || course.over && time > film.end ? film.end : time;
     this.begin();
     this.play(!matchMedia("(prefers-reduced-motion: reduce)").matches);
     if (!film.whole && !request.choices) await this.seekAgreement();
@@ -403,6 +404,8 @@ class Playground {
   }
 
   listen() {
+    // Space would press a clicked button again, such as Undo, if it kept the focus
+    document.addEventListener("click", ({detail, target}) => { if (detail) target.closest("[data-do], [data-act], #story button")?.blur(); }, true);
     document.querySelectorAll("[data-do]").forEach(button => button.addEventListener("click", () => this.commands[button.dataset.do]()));
     this.$("speed").addEventListener("change", event => { this.speed = Number(event.target.value); });
     const narrow = matchMedia("(max-width: 700px), (max-height: 500px)"), place = () => {
@@ -419,7 +422,8 @@ class Playground {
   key(event) {
     if (this.textbook.open) { this.textbook.key(event); return; }
     const {target, key} = event, c = this.commands;
-    if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]") || ["TEXTAREA", "SELECT"].includes(target.tagName)) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]") || target.tagName === "TEXTAREA") return;
+    if (target.tagName === "SELECT" && !/^( |ArrowLeft|ArrowRight|PageUp|PageDown)$/.test(key)) return; // the keys that step never change a setting
     const slides = target.tagName === "INPUT" && /^(Arrow|Home|End)/.test(key);
     if (slides || target.tagName === "BUTTON" && (key === "Enter" || key === " " && !target.dataset.node)) return; // on a node, Enter opens its menu
     const how = {" ": c.play, ArrowLeft: c.back, ArrowRight: c.on, PageUp: c.chapterBack, PageDown: c.chapterOn, "+": c.faster, "=": c.faster, "-": c.slower,

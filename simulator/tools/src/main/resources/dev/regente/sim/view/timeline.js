@@ -84,7 +84,7 @@ class Timeline {
   /** Draws the seconds, with as many labels as fit. */
   drawScale() {
     const {pen} = this;
-    const step = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600].find(each => this.x(each * 1000) > 60) || 1200;
+    const step = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600].find(each => this.x(each * 1000) > 60) || 1200 * Math.ceil(60 / this.x(1200e3));
     pen.font = "12px system-ui, sans-serif";
     pen.fillStyle = this.dim;
     pen.textBaseline = "alphabetic";
