@@ -1,16 +1,20 @@
 package dev.regente.cli;
 
 import dev.regente.election.Lead;
+import dev.regente.election.PausableWork;
 import dev.regente.election.loop.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -21,7 +25,7 @@ import java.util.function.Consumer;
  * <p>If this Java process is killed, an {@link OrphanProcessWatchdog} kills the user's program. While this Java process
  * is only paused, however, nothing stops the program.
  */
-final class LeaderOnlyProgram {
+final class LeaderOnlyProgram implements PausableWork {
     /** The safety margin between SIGKILL and the expiry of the lease. */
     static final Duration MARGIN = Duration.ofMillis(200);
 
@@ -33,6 +37,9 @@ final class LeaderOnlyProgram {
 
     /** A message is logged if a process is still running this long after SIGKILL. */
     private static final long KILL_MILLIS = 1_000;
+
+    /** How long a transfer waits for the program after SIGKILL, before it is refused. */
+    private static final Duration AFTER_GRACE = Duration.ofSeconds(10);
 
     /** Supplies the remaining time of this node's lease. */
     @FunctionalInterface
@@ -56,7 +63,9 @@ final class LeaderOnlyProgram {
     private final Consumer<String> log;
     private final ProgramProcesses.Tools tools;
     private volatile boolean closed;
-    private volatile boolean transferWanted;
+    private final AtomicInteger pauses = new AtomicInteger();
+    /** Completes when the latest call of {@link #runWhileLeader} has no process left. */
+    private volatile CompletableFuture<Void> runEnded = CompletableFuture.completedFuture(null);
 
     /**
      * Creates a runner for a program, without starting the program.
@@ -88,7 +97,7 @@ final class LeaderOnlyProgram {
      * program before the lease expires, and no pending shutdown or leadership transfer.
      */
     boolean mayRun(Lead lead) {
-        return !closed && !transferWanted && lead.remaining().compareTo(grace.plus(MARGIN)) > 0;
+        return !closed && pauses.get() == 0 && lead.remaining().compareTo(grace.plus(MARGIN)) > 0;
     }
 
     /**
@@ -110,6 +119,16 @@ final class LeaderOnlyProgram {
      * @return the exit status of the main process, or an empty result if this class stopped the program
      */
     OptionalInt runWhileLeader(Lead lead, RemainingLease leaseLeft) throws IOException, InterruptedException {
+        // Announce the run before the check, so that a pause either prevents the run or waits for it.
+        runEnded = new CompletableFuture<>();
+        try {
+            return pauses.get() == 0 && lead.isValid() ? runProgram(lead, leaseLeft) : OptionalInt.empty();
+        } finally {
+            runEnded.complete(null);
+        }
+    }
+
+    private OptionalInt runProgram(Lead lead, RemainingLease leaseLeft) throws IOException, InterruptedException {
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("REGENTE_TOKEN", Long.toString(lead.token()));
         try (ProgramProcesses program = new ProgramProcesses(command, variables, tools)) {
@@ -134,7 +153,7 @@ final class LeaderOnlyProgram {
             return "this node is shutting down";
         } else if (jump != null) {
             return "the wall clock jumped ahead by " + jump.size().toMillis() + " ms, which ends the leadership";
-        } else if (transferWanted) {
+        } else if (pauses.get() > 0 && lead.isValid()) {
             return "leadership is being transferred";
         }
         boolean isRenewed = lead.remaining().isZero() && leaseLeft.get().compareTo(grace.plus(MARGIN)) > 0;
@@ -193,15 +212,26 @@ final class LeaderOnlyProgram {
         return closed;
     }
 
-    /**
-     * Sets whether a leadership transfer is pending. The program is then stopped, and is not started again until the
-     * transfer is over.
-     */
-    void setTransferWanted(boolean wanted) {
-        transferWanted = wanted;
+    @Override
+    public void pause() {
+        pauses.incrementAndGet();
     }
 
-    boolean isTransferWanted() {
-        return transferWanted;
+    @Override
+    public Optional<String> awaitEnd(Thread requester, BooleanSupplier leads) {
+        CompletableFuture<Void> ended = runEnded;
+        long endNanos = System.nanoTime() + grace.plus(AFTER_GRACE).toNanos();
+        while (!ended.isDone() && leads.getAsBoolean()) {
+            if (System.nanoTime() - endNanos > 0) {
+                return Optional.of(name + " is still running after SIGKILL");
+            }
+            Threads.await(ended, POLL_MILLIS);
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void resume() {
+        pauses.decrementAndGet();
     }
 }

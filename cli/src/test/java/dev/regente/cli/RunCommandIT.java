@@ -1,7 +1,9 @@
 package dev.regente.cli;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.kit.FreePorts;
 import dev.regente.support.Programs;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -154,6 +156,44 @@ class RunCommandIT {
         assertThat(run("--", "sh", "-c", script)).isEqualTo(7);
     }
 
+    /** The program needs a second to stop, which the successor must wait for. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void operatorsTransferWaitsForTheProgram(boolean withDatabase) throws Exception {
+        Path seen = Files.createFile(directory.resolve("seen"));
+        String script = "trap 'sleep 1; echo stop >> $0; exit' TERM; echo start >> $0; sleep 900 & wait";
+        String database = "jdbc:sqlite:" + directory.resolve("leases.db") + "?busy_timeout=60000";
+        List<String> cluster = List.of(
+                "--cluster=worker",
+                "--timeout=10s",
+                withDatabase ? "--database=" + database : "--peers=" + FreePorts.peers(2));
+        List<Process> nodes = new ArrayList<>();
+        try {
+            for (int id = 1; id <= 2; id++) {
+                List<String> options = new ArrayList<>(cluster);
+                options.add("--grace=30s");
+                options.addAll(
+                        withDatabase
+                                ? List.of("--bind=127.0.0.1:0")
+                                : List.of("--id=" + id, "--data=" + directory.resolve("n" + id)));
+                options.addAll(List.of("--", "sh", "-c", script, seen.toString()));
+                nodes.add(startProcess(List.of(), options, "log" + id));
+            }
+            await(() -> !Files.readAllLines(seen).isEmpty());
+            List<String> transfer = new ArrayList<>(List.of("node", "transfer"));
+            transfer.addAll(cluster);
+            // The leader refuses until the other node is connected.
+            await(() -> Main.runCommand(transfer.toArray(String[]::new), System.out, System.err) == 0);
+            await(() -> Files.readAllLines(seen).lastIndexOf("start") > 0);
+            assertThat(Files.readAllLines(seen)).startsWith("start", "stop", "start");
+        } finally {
+            nodes.forEach(Process::destroyForcibly);
+            for (Process node : nodes) {
+                node.waitFor();
+            }
+        }
+    }
+
     private int runAsProcess(List<String> prefix, String script) throws Exception {
         Process process = startProcess(prefix, script);
         try {
@@ -164,14 +204,19 @@ class RunCommandIT {
     }
 
     private Process startProcess(List<String> prefix, String script) throws Exception {
+        String data = "--data=" + directory.resolve("n1");
+        return startProcess(prefix, List.of("--id=1", "--peers=1=127.0.0.1:0", data, "--", "sh", "-c", script), "log");
+    }
+
+    private Process startProcess(List<String> prefix, List<String> options, String log) throws Exception {
         List<String> words = new ArrayList<>(prefix);
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
-        words.addAll(List.of(Main.class.getName(), "run", "--id=1", "--peers=1=127.0.0.1:0"));
-        words.addAll(List.of("--data=" + directory.resolve("n1"), "--", "sh", "-c", script));
+        words.addAll(List.of(Main.class.getName(), "run"));
+        words.addAll(options);
         return new ProcessBuilder(words)
                 .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("log").toFile())
+                .redirectOutput(directory.resolve(log).toFile())
                 .start();
     }
 
