@@ -2,6 +2,7 @@ package dev.regente.cli.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.text.InstanceNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -267,6 +268,7 @@ class RoutineLogIT {
     private List<String> log(int node) throws IOException {
         return Files.readAllLines(cluster.processes().log(node)).stream()
                 .map(line -> line.replaceFirst("^.*?(INFO|WARN|ERROR)]? \\S+ - ", "$1 "))
+                .map(line -> line.replace("[" + InstanceNames.ofHost() + "]", "[HOST]"))
                 .toList();
     }
 }

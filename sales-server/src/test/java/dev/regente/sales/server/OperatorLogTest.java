@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ class OperatorLogTest {
 
     private final List<String> lines = new ArrayList<>();
     private final Set<NodeId> members = new HashSet<>(Set.of(N1, N2, N3));
+    private Map<NodeId, String> names = Map.of();
     private long nanos;
     private final OperatorLog log = new OperatorLog(
             N1,
@@ -28,6 +30,7 @@ class OperatorLogTest {
             (level, line) -> lines.add(level + " " + line),
             () -> {},
             members::contains,
+            () -> names,
             () -> nanos);
 
     private void pass(int seconds) {
@@ -57,6 +60,25 @@ class OperatorLogTest {
 
     private void on(ElectionEvent.Kind kind, NodeId node, long term, String reason) {
         log.logEvent(new ElectionEvent(kind, node, term, false, reason, null, 0, 0));
+    }
+
+    @Test
+    void coordinatorsAndLostNodesAppearByName() {
+        names = Map.of(N1, "north", N3, "south");
+        on(ElectionEvent.Kind.LEADER, N3, 1, "");
+        lose(N3);
+        on(ElectionEvent.Kind.LEADER, null, 1, "");
+        on(ElectionEvent.Kind.LEADER, N1, 2, "");
+        on(ElectionEvent.Kind.REVOKED, N1, 2, "released");
+        on(ElectionEvent.Kind.LEADER, N2, 3, "");
+        assertThat(lines)
+                .containsExactly(
+                        "INFO Node 3 [south] is now the coordinator (term 1).",
+                        "WARN Lost the connection to node 3 [south]. Check that it is running and reachable.",
+                        "INFO Node 3 [south] is no longer the coordinator. Waiting for a new one.",
+                        "INFO Node 1 [north] (this node) is now the coordinator (term 2).",
+                        "INFO Node 1 [north] is no longer the coordinator (term 2): it stepped down.",
+                        "INFO Node 2 is now the coordinator (term 3).");
     }
 
     @Test
