@@ -21,6 +21,7 @@ final class SchemaAdditions {
             "INDEX IF NOT EXISTS sales_by_payment ON sales (date, payment) WHERE payment IS NOT NULL",
             "INDEX IF NOT EXISTS sales_by_customer ON sales (date, customer) WHERE customer IS NOT NULL",
             VOIDED_INDEX,
+            "INDEX IF NOT EXISTS sales_by_voiding ON sales (voided_at, seq) WHERE voided_at IS NOT NULL",
             "TABLE IF NOT EXISTS imports (id %1$s PRIMARY KEY, file %1$s NOT NULL, by_whom %1$s NOT NULL,"
                     + " at_millis %2$s NOT NULL, voided_by %1$s, void_reason %1$s, voided_at %2$s)",
             "TABLE IF NOT EXISTS import_parts (import_id %1$s NOT NULL, first_seq %2$s NOT NULL, last_seq %2$s NOT NULL,"

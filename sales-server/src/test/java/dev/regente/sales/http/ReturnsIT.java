@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sales.http.HttpFixture.Answer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Returns, payments, customers and whole imports, over HTTP. */
 class ReturnsIT {
@@ -212,5 +216,31 @@ class ReturnsIT {
         assertThat(total()).isEqualTo("20.00");
         server.post("/api/imports/may/restore", lucas, reason.formatted(", \"alike\": true"));
         assertThat(total()).as("after a confirmation").isEqualTo("40.00");
+    }
+
+    /** The 2,001st sale is the only one of 7.00, and belongs to the second step of a restore. */
+    @ParameterizedTest
+    @CsvSource({"0, 7.00, 409, 7.00", "1, 7.00, 409, 20007.00", "1, 8.00, 200, 20015.00"})
+    void noStepOfARestoreCountsASaleTwice(int stepsBefore, String amount, int status, String total) {
+        String reason = "{\"reason\": \"x\"}";
+        String one = "{\"id\": \"%1$s\", \"import\": \"%2$s\", \"sales\": [{\"id\": \"%1$s\", \"seller\": \""
+                + HttpFixture.ANA + "\", \"store\": \"martins-1\", \"amount\": \"%3$s\", \"date\": \"2026-02-27\"}]}";
+        for (String batch : List.of("a", "b", "c", "d")) {
+            importBatch(
+                    batch,
+                    ", 'import': 'may'",
+                    IntStream.range(0, 500).mapToObj(i -> batch + i).toArray(String[]::new));
+        }
+        server.post("/api/batches", lucas, one.formatted("last", "may", "7.00"));
+        server.post("/api/imports/may/void", lucas, reason);
+        server.post("/api/imports/may/void", lucas, reason);
+        for (int step = 0; step < stepsBefore; step++) {
+            server.post("/api/imports/may/restore", lucas, reason);
+        }
+        server.post("/api/batches", lucas, one.formatted("later", "again", amount));
+
+        assertThat(server.post("/api/imports/may/restore", lucas, reason).status())
+                .isEqualTo(status);
+        assertThat(total()).isEqualTo(total);
     }
 }
