@@ -20,7 +20,7 @@ import java.util.UUID;
  * @param days where the sales of these imports are
  */
 record ImportHistory(UUID nextId, Optional<UUID> lastVoidedId, boolean isVoided, List<StoreDays> days) {
-    private static final int MAX_IMPORTS = 1_000;
+    static final int MAX_IMPORTS = 1_000;
 
     static <E extends Exception> ImportHistory read(RecordedSales<E> recorded, UUID first) throws E {
         List<StoreDays> days = new ArrayList<>();

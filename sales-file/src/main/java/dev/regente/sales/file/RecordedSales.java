@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Read access to the sales recorded on the servers, limited to those that the user may see.
@@ -55,6 +55,9 @@ public interface RecordedSales<E extends Exception> {
     /** Returns the id of the import that recorded a sale, or empty unless the user can see that the sale is voided. */
     Optional<String> findImportOfVoidedSale(String id) throws E;
 
-    /** Passes the sales of a store in a period to {@code each}. */
-    void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws E;
+    /** Returns the store and day of the sale with this id, or empty unless the user can see it. */
+    Optional<StoreDays> findDayOfSale(String id) throws E;
+
+    /** Passes the sales of a store in a period to {@code each}, the latest day first, until it returns false. */
+    void forEachSale(String store, LocalDate from, LocalDate to, Predicate<Recorded> each) throws E;
 }

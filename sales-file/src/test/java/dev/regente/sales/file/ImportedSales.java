@@ -12,6 +12,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The sales of one store in memory, into which tests import files with times in UTC. */
@@ -31,6 +32,9 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
 
     /** How many lines with an unrecorded id of their own the last import says that it leaves out. */
     int newIdCount;
+
+    /** How many sales the imports have listed. */
+    int readCount;
 
     /** Whether the next imports work like {@code --all}. */
     boolean includesSimilar;
@@ -68,12 +72,20 @@ final class ImportedSales implements RecordedSales<RuntimeException> {
     }
 
     @Override
-    public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
+    public Optional<StoreDays> findDayOfSale(String id) {
+        return Optional.ofNullable(sales.get(id))
+                .map(sale -> new StoreDays(sale.store(), LocalDate.parse(sale.date()), LocalDate.parse(sale.date())));
+    }
+
+    @Override
+    public void forEachSale(String store, LocalDate from, LocalDate to, Predicate<Recorded> each) {
         sales.values().stream()
                 .filter(sale -> sale.store().equals(store))
                 .filter(sale -> !LocalDate.parse(sale.date()).isBefore(from)
                         && !LocalDate.parse(sale.date()).isAfter(to))
-                .forEach(each);
+                .sorted(Comparator.comparing(Recorded::date).reversed())
+                .takeWhile(each)
+                .forEach(sale -> readCount++);
     }
 
     /**

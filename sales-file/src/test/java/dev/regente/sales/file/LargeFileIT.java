@@ -15,7 +15,7 @@ import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -103,9 +103,16 @@ class LargeFileIT {
         }
 
         @Override
-        public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
+        public Optional<StoreDays> findDayOfSale(String id) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void forEachSale(String store, LocalDate from, LocalDate to, Predicate<Recorded> each) {
             for (int i = 0; i < count; i++) {
-                each.accept(new Recorded(idOf(i), dayOf(i).toString(), store, "", amountOf(i), State.VALID, Set.of()));
+                assertThat(each.test(new Recorded(
+                                idOf(i), dayOf(i).toString(), store, "", amountOf(i), State.VALID, Set.of())))
+                        .isTrue();
             }
         }
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,15 +107,21 @@ class ReleasedIdsTest {
         }
 
         @Override
-        public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
-            rows.forEach(row -> each.accept(new Recorded(
-                    row.id(),
-                    row.date(),
-                    row.store(),
-                    "1",
-                    row.amount(),
-                    voided ? State.VOIDED : State.VALID,
-                    Set.of())));
+        public Optional<StoreDays> findDayOfSale(String id) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void forEachSale(String store, LocalDate from, LocalDate to, Predicate<Recorded> each) {
+            rows.forEach(row -> assertThat(each.test(new Recorded(
+                            row.id(),
+                            row.date(),
+                            row.store(),
+                            "1",
+                            row.amount(),
+                            voided ? State.VOIDED : State.VALID,
+                            Set.of())))
+                    .isTrue());
         }
     }
 

@@ -7,8 +7,8 @@ import dev.regente.sales.table.SaleField;
 import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,11 +55,27 @@ public record RemoteRecordedSales(SalesClient client, IntConsumer progress) impl
     }
 
     @Override
-    public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws SalesException {
+    public Optional<StoreDays> findDayOfSale(String id) throws SalesException {
+        return client.findResource("/api/sales/" + id)
+                .filter(sale -> sale.has("date"))
+                .map(sale -> {
+                    LocalDate day = LocalDate.parse(sale.path("date").asText());
+                    return new StoreDays(sale.path("store").asText(), day, day);
+                });
+    }
+
+    @Override
+    public void forEachSale(String store, LocalDate from, LocalDate to, Predicate<Recorded> each)
+            throws SalesException {
         SalesQuery query = new SalesQuery(from.toString(), to.toString(), null, store, null, null, PAGE, null);
         while (query != null) {
             JsonNode page = client.fetchSales(query);
-            page.path("sales").forEach(sale -> each.accept(parseRecordedSale(sale)));
+            if (!page.path("sales")
+                    .valueStream()
+                    .map(RemoteRecordedSales::parseRecordedSale)
+                    .allMatch(each)) {
+                return;
+            }
             progress.accept(page.path("sales").size());
             query = page.hasNonNull("next") ? query.withCursor(page.path("next").asText()) : null;
         }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The recorded sales that a user may see, for finding duplicates in an imported file: sellers see their own, managers
@@ -55,7 +55,14 @@ record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits lim
     }
 
     @Override
-    public void forEachSale(String store, LocalDate from, LocalDate to, Consumer<Recorded> each)
+    public Optional<StoreDays> findDayOfSale(String id) {
+        return view.findSale(id)
+                .filter(sale -> caller.isManager() || sale.seller().equals(caller.cpf()))
+                .map(sale -> new StoreDays(sale.store(), sale.date(), sale.date()));
+    }
+
+    @Override
+    public void forEachSale(String store, LocalDate from, LocalDate to, Predicate<Recorded> each)
             throws UnusableFileException {
         Optional<Cpf> seller = caller.isManager() ? Optional.empty() : Optional.of(caller.cpf());
         SaleFilter filter = new SaleFilter(
@@ -64,7 +71,11 @@ record VisibleSales(SalesView view, AuthenticatedUser caller, FileReadLimits lim
         while (!page.isEmpty()) {
             limits.checkDeadline();
             Set<String> voidedAlone = view.findVoidedAlone(page);
-            page.forEach(listed -> each.accept(toRecorded(listed.sale(), voidedAlone)));
+            if (!page.stream()
+                    .map(listed -> toRecorded(listed.sale(), voidedAlone))
+                    .allMatch(each)) {
+                return;
+            }
             page = page.size() < PAGE ? List.of() : view.listSales(filter.forPageAfter(page.get(PAGE - 1)), PAGE);
         }
     }
