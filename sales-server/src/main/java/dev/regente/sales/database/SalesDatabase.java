@@ -307,6 +307,11 @@ public final class SalesDatabase implements SalesDataReader {
         return DatabaseCopier.createCopy(file, target);
     }
 
+    /** Returns about how many bytes {@link #copyTo} would write. Thread-safe. */
+    public long estimateCopyBytes() {
+        return DatabaseCopier.countUsedBytes(file);
+    }
+
     /**
      * Replaces the database with a snapshot prepared by {@link DatabaseCopier#assignToNode}, in one atomic rename. Must be
      * called on the thread that calls {@link #apply}. Readers wait meanwhile.

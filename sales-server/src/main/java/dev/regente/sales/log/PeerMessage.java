@@ -46,6 +46,9 @@ public sealed interface PeerMessage {
      */
     record SnapshotPart(long index, long offset, long total, Value.Bytes bytes) implements PeerMessage {}
 
+    /** Answers a {@link SnapshotPartRequest} if the sender's disk has too little space to create the snapshot. */
+    record SnapshotRefused(long missingBytes) implements PeerMessage {}
+
     /** Asks the {@linkplain SalesLog coordinator} to submit a command that an operator gave on the sender's machine. */
     record OperatorCommand(Value.Bytes payload) implements PeerMessage {}
 }

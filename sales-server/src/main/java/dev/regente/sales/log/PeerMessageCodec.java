@@ -36,6 +36,14 @@ public final class PeerMessageCodec implements MessageCodec<PeerMessage> {
                     .with("offset", piece.offset())
                     .with("total", piece.total())
                     .with("bytes", piece.bytes());
+        } else if (message instanceof PeerMessage.SnapshotRefused refused) {
+            // A node of 0.14 reads this as a late part of another snapshot, and ignores it.
+            rec = Value.rec("piece")
+                    .with("index", -1L)
+                    .with("offset", 1L)
+                    .with("total", 0L)
+                    .with("bytes", Value.of(new byte[0]))
+                    .with("missing", refused.missingBytes());
         } else {
             rec = Value.rec("noted");
         }
@@ -57,8 +65,11 @@ public final class PeerMessageCodec implements MessageCodec<PeerMessage> {
                 case "piece-wanted" ->
                     new PeerMessage.SnapshotPartRequest(rec.num("base"), rec.num("index"), rec.num("offset"));
                 case "piece" ->
-                    new PeerMessage.SnapshotPart(
-                            rec.num("index"), rec.num("offset"), rec.num("total"), (Value.Bytes) rec.get("bytes"));
+                    rec.has("missing")
+                            ? new PeerMessage.SnapshotRefused(rec.num("missing"))
+                            : new PeerMessage.SnapshotPart(
+                                    rec.num("index"), rec.num("offset"), rec.num("total"), (Value.Bytes)
+                                            rec.get("bytes"));
                 case "petition" -> new PeerMessage.OperatorCommand((Value.Bytes) rec.get("payload"));
                 default -> throw new IllegalArgumentException("unknown message type " + rec.name());
             };

@@ -56,6 +56,11 @@ public interface SalesLog {
         return Optional.empty();
     }
 
+    /** Returns which disk lacks how much space, if that keeps this node from getting a snapshot; otherwise empty. */
+    default Optional<String> describeMissingSpace() {
+        return Optional.empty();
+    }
+
     /** Returns the cluster as this node sees it now. */
     ClusterStatus status();
 

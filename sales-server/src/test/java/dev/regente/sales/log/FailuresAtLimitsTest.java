@@ -32,6 +32,7 @@ class FailuresAtLimitsTest {
                 SnapshotTransfer transfer = new SnapshotTransfer(
                         database,
                         directory,
+                        new SnapshotSpace(directory.toFile()),
                         "n1",
                         1_000_000,
                         () -> 0,

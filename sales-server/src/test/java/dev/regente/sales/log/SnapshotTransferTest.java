@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.database.SalesDatabase;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,9 +36,14 @@ class SnapshotTransferTest {
     private final CountDownLatch otherAnswers = new CountDownLatch(1);
 
     private SnapshotTransfer transfer(SalesDatabase database, String name) throws IOException {
+        return transfer(database, name, directory.toFile());
+    }
+
+    private SnapshotTransfer transfer(SalesDatabase database, String name, File disk) throws IOException {
         return new SnapshotTransfer(
                 database,
                 Files.createDirectories(directory.resolve(name)),
+                new SnapshotSpace(disk),
                 name,
                 1_000_000,
                 () -> 0,
@@ -130,6 +137,95 @@ class SnapshotTransferTest {
             taker.onPartRequested(SOURCE, new PeerMessage.SnapshotPartRequest(0, 0, 0));
             next(PeerMessage.SnapshotPart.class);
             assertThat(partial).doesNotExist();
+        }
+    }
+
+    private static File createDisk(long totalBytes, AtomicLong freeBytes) {
+        return new File("disk") {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public long getTotalSpace() {
+                return totalBytes;
+            }
+
+            @Override
+            public long getUsableSpace() {
+                return freeBytes.get();
+            }
+        };
+    }
+
+    @Test
+    void senderWithoutSpaceRefusesAndTheReceiverSaysSo() throws Exception {
+        AtomicLong free = new AtomicLong(1000);
+        try (SalesDatabase one = SalesDatabase.open(directory.resolve("one.db"), "n1");
+                SalesDatabase two = SalesDatabase.open(directory.resolve("two.db"), "n2");
+                SnapshotTransfer giver = transfer(one, "n1", createDisk(1L << 30, free));
+                SnapshotTransfer taker = transfer(two, "n2")) {
+            one.apply(List.of(new SalesDatabase.CommittedEntry(1, 1, Value.of(new byte[0]))));
+            taker.fetchSnapshot(SOURCE, 1);
+            PeerMessage.SnapshotPartRequest request = next(PeerMessage.SnapshotPartRequest.class);
+            giver.onPartRequested(SOURCE, request);
+            PeerMessage.SnapshotRefused refused = next(PeerMessage.SnapshotRefused.class);
+            assertThat(directory.resolve("n1")).isEmptyDirectory();
+            PeerMessageCodec codec = new PeerMessageCodec();
+            assertThat(codec.decode(codec.encode(refused))).isEqualTo(refused);
+            taker.onRefused(SOURCE, refused);
+            awaitEarlierTasks(taker);
+            assertThat(taker.describeMissingSpace().orElseThrow()).contains("of n1 has 1 MB more free space");
+
+            free.addAndGet(refused.missingBytes());
+            giver.onPartRequested(SOURCE, request);
+            taker.onPartReceived(SOURCE, next(PeerMessage.SnapshotPart.class));
+            assertNotNull(completed.poll(5, TimeUnit.MINUTES));
+            assertThat(taker.describeMissingSpace()).isEmpty();
+
+            free.set(1000);
+            CountDownLatch ended = new CountDownLatch(1);
+            giver.deleteUnusedFiles(System.nanoTime(), ended::countDown);
+            assertThat(ended.await(5, TimeUnit.MINUTES)).isTrue();
+            assertThat(directory.resolve("n1")).as("the log needs the space").isEmptyDirectory();
+        }
+    }
+
+    private void awaitEarlierTasks(SnapshotTransfer transfer) throws InterruptedException {
+        transfer.onPartRequested(SOURCE, new PeerMessage.SnapshotPartRequest(0, 0, 0));
+        next(PeerMessage.SnapshotPart.class);
+    }
+
+    @Test
+    void receiverWithoutSpaceStoresNothingAndContinuesOnceItHasSome() throws Exception {
+        AtomicLong free = new AtomicLong(100_000_000);
+        try (SalesDatabase two = SalesDatabase.open(directory.resolve("two.db"), "n2");
+                SnapshotTransfer taker = transfer(two, "n2", createDisk(1L << 30, free))) {
+            taker.fetchSnapshot(SOURCE, 1);
+            next(PeerMessage.SnapshotPartRequest.class);
+            taker.onPartReceived(SOURCE, new PeerMessage.SnapshotPart(1, 0, 200_000_000, Value.of(new byte[1])));
+            awaitEarlierTasks(taker);
+            assertThat(directory.resolve("n2/copy-to-take.db")).doesNotExist();
+            assertThat(taker.describeMissingSpace().orElseThrow()).contains("of n2 has 164 MB more free space");
+
+            taker.fetchSnapshot(NodeId.of(4), 1);
+            awaitEarlierTasks(taker);
+            free.addAndGet(164_000_000);
+            taker.fetchSnapshot(SOURCE, 1);
+            next(PeerMessage.SnapshotPartRequest.class);
+            assertThat(taker.describeMissingSpace()).isEmpty();
+        }
+    }
+
+    @Test
+    void fileSystemWithoutASizeGetsItsSnapshot() throws Exception {
+        File disk = createDisk(0, new AtomicLong());
+        try (SalesDatabase one = SalesDatabase.open(directory.resolve("one.db"), "n1");
+                SalesDatabase two = SalesDatabase.open(directory.resolve("two.db"), "n2");
+                SnapshotTransfer giver = transfer(one, "n1", disk);
+                SnapshotTransfer taker = transfer(two, "n2", disk)) {
+            taker.fetchSnapshot(SOURCE, 0);
+            giver.onPartRequested(SOURCE, next(PeerMessage.SnapshotPartRequest.class));
+            taker.onPartReceived(SOURCE, next(PeerMessage.SnapshotPart.class));
+            assertNotNull(completed.poll(5, TimeUnit.MINUTES));
         }
     }
 
