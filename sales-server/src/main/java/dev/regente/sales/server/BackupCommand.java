@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -59,8 +58,14 @@ final class BackupCommand extends DataFileCommand {
             return reportUsageError(target + " already exists; choose another file");
         }
         // Only a complete backup gets the final name, which a rotation or a restore would take for one.
-        Path unfinished = target.resolveSibling(".unfinished-backup-" + UUID.randomUUID());
-        unfinished.toFile().deleteOnExit();
+        try (UnfinishedBackup unfinished = UnfinishedBackup.begin(target)) {
+            return writeBackup(file, unfinished.file());
+        } catch (IOException e) {
+            return reportFailure("cannot write " + target + ": " + DatabaseException.describeReason(e));
+        }
+    }
+
+    private int writeBackup(Path file, Path unfinished) {
         try {
             BackupMembership members = BackupMembership.readForBackup(data);
             Position end = includesLog
@@ -81,8 +86,6 @@ final class BackupCommand extends DataFileCommand {
         } catch (IOException e) {
             return reportFailure(
                     "cannot read the cluster membership in " + data + ": " + DatabaseException.describeReason(e));
-        } finally {
-            unfinished.toFile().delete();
         }
     }
 

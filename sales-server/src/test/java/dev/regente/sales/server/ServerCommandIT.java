@@ -17,9 +17,11 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -258,6 +260,56 @@ class ServerCommandIT {
                 .isEqualTo(2);
         assertOneLine("--id must be 1 or more, but was 0");
         assertThat(data).doesNotExist();
+    }
+
+    /** The files are those of a kill in each phase, and of release 0.14. Without any, the verification fails. */
+    @ParameterizedTest
+    @CsvSource({"''", "unfinished-restore", "unfinished-restore sales.db.part restored", "sales.db.part-journal"})
+    void serverWaitsUntilAnUnfinishedRestoreIsRepeated(String leftovers) throws Exception {
+        Path backup = dir.resolve("backup.db");
+        SalesDatabase.open(backup, "n1").close();
+        Path data = Files.createDirectories(dir.resolve("n1"));
+        if (leftovers.isEmpty()) {
+            Path damaged = Files.writeString(dir.resolve("damaged.db"), "no database".repeat(100));
+            assertThat(run("restore", "--from=" + damaged, "--data=" + data, "--id=1"))
+                    .isEqualTo(1);
+        } else {
+            for (String name : leftovers.split(" ", -1)) {
+                Files.writeString(data.resolve(name), "half");
+            }
+        }
+        assertThat(run(serverArguments(1, "1=127.0.0.1:7101", "127.0.0.1:0", data)))
+                .isEqualTo(2);
+        assertThat(err.toString()).contains("has not finished").doesNotContain("restart");
+
+        assertThat(run("restore", "--from=" + backup, "--data=" + data, "--id=1"))
+                .isZero();
+        assertThat(data.toFile().list()).containsExactlyInAnyOrder("sales.db", "restored");
+        UnfinishedRestore.checkBeforeStart(data);
+    }
+
+    @Test
+    void restoreNeverTakesItsSourceForALeftover() throws Exception {
+        Path backup = Files.createDirectories(dir.resolve("n1")).resolve("sales.db.part");
+        SalesDatabase.open(backup, "n1").close();
+        assertThat(run("restore", "--from=" + backup, "--data=" + backup.getParent(), "--id=1"))
+                .isEqualTo(2);
+        assertThat(backup).isNotEmptyFile();
+    }
+
+    @Test
+    void backupDeletesWhatKilledOnesHaveLeftAndNothingElse() throws Exception {
+        Path killed = Files.createDirectories(dir.resolve(".unfinished-backup-123/unfinished-backup-4"));
+        Files.writeString(killed.resolve("sales.db"), "half");
+        Path old = Files.createFile(dir.resolve(".unfinished-backup-" + new UUID(1, 2) + "-journal"));
+        Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+        Files.createDirectory(dir.resolve("unfinished-backup-2026"));
+        try (UnfinishedBackup running = UnfinishedBackup.begin(dir.resolve("one.db"))) {
+            Files.writeString(running.file(), "half");
+            UnfinishedBackup.begin(dir.resolve("two.db")).close();
+            assertThat(running.file()).exists();
+        }
+        assertThat(dir.toFile().list()).containsExactly("unfinished-backup-2026");
     }
 
     /** An administrator restores, and another user runs the node. */
