@@ -162,6 +162,9 @@ class FoundingIT {
             Files.move(data(id), directory.resolve("away" + id));
             start(id, peers(1, 2, 3));
         }
+        elections.values().forEach(node -> awaitNotReady(node, "It is waiting for node 1 to start"));
+        Files.move(data(1), directory.resolve("away1"));
+        start(1, peers(1, 2, 3));
         awaitReady(1, 2, 3);
     }
 
@@ -494,7 +497,14 @@ class FoundingIT {
         stop(3);
         start(Fixed.NO_DATA_DIRECTORY, 2, peers(1, 2, 3));
         start(Fixed.NO_DATA_DIRECTORY, 3, peers(1, 2, 3));
-        await(() -> elections.values().stream().anyMatch(Election::isLeader));
+        // With another safety level, a second process answers for node 1 that it is new, but gets no connection.
+        try (Election other = node(1, peers(1, 2, 3))
+                .volatileData()
+                .safety(Safety.TOKENS)
+                .build()
+                .start()) {
+            await(() -> elections.values().stream().anyMatch(Election::isLeader), other::explain);
+        }
 
         stopped.start();
 
@@ -515,6 +525,8 @@ class FoundingIT {
             newcomer.start();
         }
 
+        elections.values().forEach(node -> awaitNotReady(node, "It is waiting for node 1 to start"));
+        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1, 2, 3));
         awaitReady(1, 2, 3);
     }
 

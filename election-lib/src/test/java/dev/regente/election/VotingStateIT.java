@@ -38,7 +38,8 @@ class VotingStateIT {
                 Election observer = node(3, peers).build().start()) {
             assertThat(one.votingState().kind()).isEqualTo(Kind.STOPPED);
             assertThat(one.start().whyMute()).isPresent();
-            awaitKind(one, Kind.NEW_DISK);
+            await(() -> one.whyMute().orElse("").contains("It is waiting for node 2 to start"), one::explain);
+            assertThat(one.votingState().kind()).isEqualTo(Kind.OUTSIDE_CLUSTER);
             assertThat(one.control().reachableVoters()).isEqualTo(OptionalInt.of(1));
             try (Election two = node(2, peers).build().start()) {
                 awaitKind(one, Kind.VOTING);

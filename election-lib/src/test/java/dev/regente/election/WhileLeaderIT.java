@@ -129,6 +129,21 @@ class WhileLeaderIT {
         }
     }
 
+    /** A cluster is founded only with all its voters, so node 3 takes part without being a candidate, and stops. */
+    private void foundWithNode3(Kind kind, Preemption preemption) throws Exception {
+        ElectionBuilder third = node(3, peers).preemption(preemption).priority(ElectionBuilder.NEVER);
+        if (kind == Kind.NAMED) {
+            try (ElectionNode many = third.buildNode().start()) {
+                AwaitElection.awaitVoters(List.of(
+                        nodes.get(1), nodes.get(2), many.election("duty").open()));
+            }
+        } else if (kind == Kind.SINGLE) {
+            try (Election single = third.build().start()) {
+                AwaitElection.awaitVoters(List.of(nodes.get(1), nodes.get(2), single));
+            }
+        }
+    }
+
     /** Starts a leader with these settings, and a follower without a task to which it may transfer the leadership. */
     private Election startWithFollower(UnaryOperator<ElectionBuilder> more) throws Exception {
         Election leader = start(1, more.apply(nodeOfDatabase()));
@@ -191,6 +206,9 @@ class WhileLeaderIT {
         mayBegin = new CountDownLatch(1);
         for (int id = 1; id <= (preempts ? 2 : 3); id++) {
             start(kind, id, preemption);
+        }
+        if (preempts) {
+            foundWithNode3(kind, preemption);
         }
         int first = awaitWorkerOfSettledCluster();
         Election leader = nodes.get(first);
