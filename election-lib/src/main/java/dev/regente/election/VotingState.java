@@ -20,7 +20,10 @@ public record VotingState(Kind kind, String description) {
         STARTING,
         /** The node's event loop has stood still for seconds, so its last known state no longer counts. */
         NOT_RESPONDING,
-        /** The node looks for its cluster, waits to be added to it, has given way to another one, or has missed its restart. */
+        /**
+         * The node looks for its cluster, waits for the other founders or to be added, has given way to another cluster,
+         * or has missed its cluster's restart.
+         */
         OUTSIDE_CLUSTER,
         /** Its data directory is new, and it waits to hear from the other voters. This is normal on a first start. */
         NEW_DISK,
