@@ -7,6 +7,7 @@ import dev.regente.election.Algorithm;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.Lead;
+import dev.regente.election.Safety;
 import dev.regente.election.Security;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
@@ -117,6 +118,16 @@ class EditedSettingsIT {
             }
             for (int id : opening == 3 ? List.of(1, 2) : first) {
                 start(id, first, 1000, false);
+            }
+            if (opening == 3) {
+                // With another safety level, a process answers for node 3 that it is new, but gets no connection.
+                try (Election empty = configure(3, first, 1000)
+                        .data(root.resolve("unconnected"))
+                        .safety(Safety.TOKENS)
+                        .build()
+                        .start()) {
+                    await(() -> running.values().stream().anyMatch(Election::isLeader), empty::explain);
+                }
             }
             awaitVoters();
             if (opening == 3) {
