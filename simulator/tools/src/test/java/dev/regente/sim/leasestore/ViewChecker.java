@@ -175,6 +175,7 @@ final class ViewChecker implements Checker {
         boolean lacksHeartbeats = loss != null && (loss.leader().equals(leader.id) || loss.nanos() >= since);
         String what = instance.id + " names the leader";
         verdict.demandTight(took, bound, bound + (lacksHeartbeats ? withDrift(poll) : 0), what);
+        // The guarantee allows twice the time, whether or not the instance has had heartbeats.
         verdict.demand(took <= 2 * bound, Verdict.describeDelay(what, took, 2 * bound));
     }
 
