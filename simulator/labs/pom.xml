@@ -97,8 +97,7 @@
                   <arg file="${maven.multiModuleProjectDirectory}"/>
                   <arg value="simulator/labs/src/test/resources"/>
                   <arg value="docs/labs"/>
-                  <arg value="election-lib/src/main/java/dev/regente/election/ring"/>
-                  <arg value="election-lib/src/main/java/dev/regente/election/bully"/>
+                  <arg value="election-lib/src/main/java/dev/regente/election/nomination"/>
                   <arg value="simulator/core/src/main/java/dev/regente/sim/algorithm/paper"/>
                 </java>
               </target>

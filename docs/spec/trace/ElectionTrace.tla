@@ -6,7 +6,7 @@ EXTENDS Election, Sequences
 Node(n) == IF n = 0 THEN None ELSE n
 Asked(c, b, t) == t \in snt[c][b]
 
-(* A leader may ask for votes for a boot of its heir that has ended. The model asks for the present one, which allows more. *)
+(* A leader may ask for votes for a boot of its successor that has ended. The model asks for the present one, which allows more. *)
 GrantFor(v, c, t, b) == \E any \in 0..dur[c].boot : (any = b \/ ~Asked(c, b, t)) /\ Grant(v, c, any, t)
 
 Action(n, s) ==

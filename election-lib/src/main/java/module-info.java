@@ -14,7 +14,6 @@ open module dev.regente.election {
     requires static org.jspecify; // tells compilers and editors where null is allowed
 
     exports dev.regente.election;
-    exports dev.regente.election.clocks;
     exports dev.regente.election.fencing;
     exports dev.regente.election.kernel;
     exports dev.regente.election.lease;

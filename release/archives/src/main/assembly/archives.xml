@@ -83,9 +83,8 @@
         <include>examples/spring-boot/src/**</include>
         <include>simulator/tools/src/main/resources/dev/regente/sim/scenarios/*.yaml</include>
         <!-- sources that the pages link to -->
-        <include>election-lib/src/main/java/dev/regente/election/bully/*.java</include>
-        <include>election-lib/src/main/java/dev/regente/election/ring/*.java</include>
-        <include>election-lib/src/main/java/dev/regente/election/tcp/*.java</include>
+        <include>election-lib/src/main/java/dev/regente/election/nomination/*.java</include>
+        <include>election-lib/src/main/java/dev/regente/election/net/*.java</include>
         <include>election-lib/src/main/java/dev/regente/election/protocol/Rule.java</include>
         <include>examples/src/main/java/dev/regente/examples/kit/client/*.java</include>
         <include>examples/src/main/java/dev/regente/examples/kit/server/*.java</include>

@@ -1,7 +1,7 @@
 package dev.regente.cli;
 
 import dev.regente.election.ElectionControl;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Threads;
 import dev.regente.kit.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;

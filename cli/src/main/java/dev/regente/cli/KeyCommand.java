@@ -1,7 +1,7 @@
 package dev.regente.cli;
 
-import dev.regente.election.security.CredentialException;
-import dev.regente.election.security.SharedKeyFile;
+import dev.regente.election.net.CredentialException;
+import dev.regente.election.net.SharedKeyFile;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

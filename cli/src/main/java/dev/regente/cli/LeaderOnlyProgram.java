@@ -2,7 +2,7 @@ package dev.regente.cli;
 
 import dev.regente.election.Lead;
 import dev.regente.election.PausableWork;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

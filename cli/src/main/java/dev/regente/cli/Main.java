@@ -1,6 +1,6 @@
 package dev.regente.cli;
 
-import dev.regente.election.text.TerminalText;
+import dev.regente.election.protocol.TerminalText;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sim.cli.SimCommand;
 import java.io.PrintStream;

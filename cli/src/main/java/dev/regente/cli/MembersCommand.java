@@ -8,7 +8,7 @@ import dev.regente.election.Role;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.picocli.DurationConverter;
 import dev.regente.election.picocli.SecurityOptions;
-import dev.regente.election.text.InstanceNames;
+import dev.regente.election.platform.InstanceNames;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.regente.cli;
 
-import dev.regente.election.recording.MessageLabel;
+import dev.regente.election.protocol.MessageLabel;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.concurrent.ArrayBlockingQueue;

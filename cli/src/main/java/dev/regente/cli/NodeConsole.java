@@ -1,8 +1,8 @@
 package dev.regente.cli;
 
 import dev.regente.election.Election;
-import dev.regente.election.loop.Threads;
 import dev.regente.election.picocli.DurationConverter;
+import dev.regente.election.platform.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package dev.regente.cli;
 
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Threads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.confirmation.TermRecord;
-import dev.regente.election.members.StoppedNode;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
+import dev.regente.election.runtime.StoppedNode;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.server.ServerCommand;
 import java.io.IOException;
@@ -233,7 +233,7 @@ class DirectoryStatesIT {
                                     before.ackedLeader(),
                                     before.leaseNanos(),
                                     before.disk(),
-                                    before.configuration(),
+                                    before.memberList(),
                                     before.conflicts())
                             .toValue());
         }

@@ -2,7 +2,7 @@ package dev.regente.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.security.SharedKeyFile;
+import dev.regente.election.net.SharedKeyFile;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import dev.regente.election.ElectionRequest;
 import dev.regente.election.Eligibility;
 import dev.regente.election.LeaderTask;
 import dev.regente.election.Preemption;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.support.LeadershipEnd;
 import dev.regente.support.LeadershipEnd.Outcome;
 import dev.regente.support.LeadershipEnd.Work;

@@ -146,7 +146,8 @@ class PublicApiTest {
         SortedSet<String> expected = exported();
         expected.remove(main);
         publishedTypes().filter(type -> type.packageName().equals(main)).forEach(type -> expected.add(type.name()));
-        expected.addAll(List.of(main + ".kernel.NodeId", main + ".kernel.Explanation"));
+        expected.addAll(
+                List.of(main + ".kernel.NodeId", main + ".kernel.Explanation", main + ".kernel.ClockComparison"));
         String overview = Files.readString(MODULE.resolve("src/main/javadoc/overview.html"));
         assertThat(Pattern.compile("\\{@link ([\\w.]+)}")
                         .matcher(overview)

@@ -12,7 +12,7 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.lease.Candidate;
 import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
-import dev.regente.election.storage.Store;
+import dev.regente.election.platform.Store;
 import dev.regente.kit.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;

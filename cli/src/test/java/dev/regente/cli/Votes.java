@@ -5,7 +5,7 @@ import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
 
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.storage.RecordStore;
+import dev.regente.election.platform.RecordStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

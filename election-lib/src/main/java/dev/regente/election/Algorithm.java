@@ -1,14 +1,14 @@
 package dev.regente.election;
 
-import dev.regente.election.bully.BullyNominator;
-import dev.regente.election.bully.ClassicBully;
 import dev.regente.election.kernel.Kernel;
+import dev.regente.election.nomination.BullyNominator;
+import dev.regente.election.nomination.ClassicBully;
+import dev.regente.election.nomination.ClassicRingSettings;
+import dev.regente.election.nomination.ListRing;
+import dev.regente.election.nomination.RingNominator;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.Nominator;
-import dev.regente.election.ring.ClassicRingSettings;
-import dev.regente.election.ring.ListRing;
-import dev.regente.election.ring.RingNominator;
 import java.util.function.Function;
 
 /**

@@ -1,7 +1,7 @@
 package dev.regente.election;
 
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.NanoClock;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.NanoClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

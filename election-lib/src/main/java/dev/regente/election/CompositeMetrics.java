@@ -1,7 +1,7 @@
 package dev.regente.election;
 
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.SupervisedThread;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.SupervisedThread;
 import dev.regente.election.runtime.ElectionMeter;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

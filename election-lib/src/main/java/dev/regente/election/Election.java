@@ -1,6 +1,6 @@
 package dev.regente.election;
 
-import dev.regente.election.clocks.ClockComparison;
+import dev.regente.election.kernel.ClockComparison;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.LeaseStore;

@@ -3,11 +3,12 @@ package dev.regente.election;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.storage.DataDirectory;
-import dev.regente.election.storage.RecordStore;
-import dev.regente.election.storage.StorageException;
-import dev.regente.election.tcp.Mesh;
-import dev.regente.election.tcp.MeshException;
+import dev.regente.election.net.Mesh;
+import dev.regente.election.net.MeshException;
+import dev.regente.election.platform.DataDirectory;
+import dev.regente.election.platform.RecordStore;
+import dev.regente.election.platform.StorageException;
+import dev.regente.election.runtime.OperatorCommands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +76,7 @@ public final class ElectionControl {
     }
 
     private OperatorCommands createCommands() {
-        return new OperatorCommands(local.config(), local.options, !local.name.isEmpty());
+        return local.options.createCommands(local.config(), !local.name.isEmpty());
     }
 
     /**
@@ -107,7 +108,7 @@ public final class ElectionControl {
      */
     public void checkNetwork() throws ElectionStartException {
         try {
-            Mesh.checkConfiguration(new NetworkSettings(local.config()).createMeshConfig(1, true, Map.of(), null));
+            Mesh.checkMemberList(new NetworkSettings(local.config()).createMeshConfig(1, true, Map.of(), null));
         } catch (MeshException e) {
             throw new ElectionStartException(e);
         }

@@ -2,7 +2,7 @@ package dev.regente.election;
 
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.wire.BundleWriter;
+import dev.regente.election.net.BundleWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.regente.election;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.Durations;
+import dev.regente.election.platform.Durations;
 import dev.regente.election.protocol.ElectionAsk;
 import java.time.Duration;
 import java.util.Objects;

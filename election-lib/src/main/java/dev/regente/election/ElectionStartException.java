@@ -1,7 +1,7 @@
 package dev.regente.election;
 
-import dev.regente.election.lease.runtime.RegistrationException;
-import dev.regente.election.storage.StorageException;
+import dev.regente.election.platform.StorageException;
+import dev.regente.election.runtime.RegistrationException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

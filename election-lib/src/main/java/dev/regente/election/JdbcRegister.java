@@ -1,10 +1,10 @@
 package dev.regente.election;
 
+import dev.regente.election.jdbc.LeaseTables;
 import dev.regente.election.jdbc.TableCache;
 import dev.regente.election.jdbc.TableLocation;
 import dev.regente.election.lease.LeaseStore;
-import dev.regente.election.lease.jdbc.LeaseTables;
-import dev.regente.election.tcp.Address;
+import dev.regente.election.net.Address;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

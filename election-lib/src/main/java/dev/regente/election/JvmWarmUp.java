@@ -1,12 +1,12 @@
 package dev.regente.election;
 
-import dev.regente.election.loop.Durations;
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.ProcessorProbe;
-import dev.regente.election.loop.Threads;
-import dev.regente.election.tcp.LoopbackPorts;
-import dev.regente.election.tcp.MeshConfig;
+import dev.regente.election.net.LoopbackPorts;
+import dev.regente.election.net.MeshConfig;
+import dev.regente.election.platform.Durations;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.NanoClock;
+import dev.regente.election.platform.ProcessorProbe;
+import dev.regente.election.platform.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,13 +4,13 @@ import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.members.CandidateClient;
-import dev.regente.election.members.ClusterClient;
-import dev.regente.election.members.MemberAnswer;
-import dev.regente.election.members.MemberClient;
-import dev.regente.election.members.MemberRequest;
-import dev.regente.election.members.StoredMembersFormatter;
-import dev.regente.election.storage.RecordStore;
+import dev.regente.election.platform.RecordStore;
+import dev.regente.election.runtime.CandidateClient;
+import dev.regente.election.runtime.ClusterClient;
+import dev.regente.election.runtime.MemberAnswer;
+import dev.regente.election.runtime.MemberClient;
+import dev.regente.election.runtime.MemberRequest;
+import dev.regente.election.runtime.StoredMembersFormatter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,11 +108,10 @@ public final class Members {
         List<Value> records = Files.exists(file) ? RecordStore.readWithoutLocking(file) : List.of();
         return records.stream()
                 .map(TermRecord::fromValue)
-                .filter(record -> record.configuration() != null)
+                .filter(record -> record.memberList() != null)
                 .findFirst()
                 .map(record -> new Stored(
-                        StoredMembersFormatter.formatAsPeers(
-                                record.configuration().members()),
+                        StoredMembersFormatter.formatAsPeers(record.memberList().members()),
                         record.collectRemovedMembers().stream()
                                 .map(NodeId::number)
                                 .toList()));

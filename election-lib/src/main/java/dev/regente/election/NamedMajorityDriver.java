@@ -3,8 +3,9 @@ package dev.regente.election;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.net.Mesh;
 import dev.regente.election.runtime.NamedElectionHost;
-import dev.regente.election.tcp.Mesh;
+import dev.regente.election.runtime.OperatorCommands;
 import java.util.List;
 import java.util.Map;
 

@@ -1,15 +1,16 @@
 package dev.regente.election;
 
 import dev.regente.election.kernel.Explanation;
-import dev.regente.election.lease.runtime.RegistrationException;
-import dev.regente.election.loop.Durations;
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.LogQueue;
-import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.net.MeshException;
+import dev.regente.election.platform.Durations;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.LogQueue;
+import dev.regente.election.platform.NanoClock;
+import dev.regente.election.platform.StorageException;
+import dev.regente.election.platform.Threads;
 import dev.regente.election.runtime.CallbackThread;
-import dev.regente.election.storage.StorageException;
-import dev.regente.election.tcp.MeshException;
+import dev.regente.election.runtime.OperatorCommands;
+import dev.regente.election.runtime.RegistrationException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static dev.regente.election.ElectionConfig.checkArgument;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.tcp.Address;
+import dev.regente.election.net.Address;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

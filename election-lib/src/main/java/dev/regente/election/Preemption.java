@@ -1,6 +1,6 @@
 package dev.regente.election;
 
-import dev.regente.election.loop.Durations;
+import dev.regente.election.platform.Durations;
 import java.time.Duration;
 
 /**

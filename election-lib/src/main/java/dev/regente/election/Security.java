@@ -1,7 +1,7 @@
 package dev.regente.election;
 
-import dev.regente.election.security.CredentialException;
-import dev.regente.election.security.SecretFile;
+import dev.regente.election.net.CredentialException;
+import dev.regente.election.net.SecretFile;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

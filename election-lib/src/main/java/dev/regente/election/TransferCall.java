@@ -1,10 +1,10 @@
 package dev.regente.election;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.ExitingThreads;
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.ExitingThreads;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.NanoClock;
+import dev.regente.election.platform.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.fencing.FileGuard;
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.support.ReleasedLibraries;
 import java.nio.file.Path;
 import java.time.Duration;

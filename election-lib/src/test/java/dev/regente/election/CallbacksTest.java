@@ -3,7 +3,7 @@ package dev.regente.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.eligibility.LeadershipObjection;
+import dev.regente.election.runtime.LeadershipObjection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.regente.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.loop.NanoClock;
+import dev.regente.election.platform.NanoClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

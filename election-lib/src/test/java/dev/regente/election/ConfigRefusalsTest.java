@@ -36,7 +36,7 @@ class ConfigRefusalsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> invalidConfigurationIsRejectedWithExactMessage() {
+    Stream<DynamicTest> invalidMemberListIsRejectedWithExactMessage() {
         return Stream.of(times(), preemptions(), places(), peers(), others())
                 .flatMap(rows -> rows)
                 .map(row -> DynamicTest.dynamicTest(row.message(), () -> assertThatThrownBy(
@@ -169,7 +169,7 @@ class ConfigRefusalsTest {
     }
 
     @Test
-    void questionableConfigurationIsAllowedWithAdvice() {
+    void questionableMemberListIsAllowedWithAdvice() {
         assertThat(advice("1=a:1,2=b:1,3=c:1")).isEmpty();
         assertThat(advice("1=a:1"))
                 .containsExactly(

@@ -3,8 +3,8 @@ package dev.regente.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.regente.election.net.SecretFile;
 import dev.regente.election.observe.EventLog;
-import dev.regente.election.security.SecretFile;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.BindException;

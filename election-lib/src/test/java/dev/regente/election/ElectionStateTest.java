@@ -3,7 +3,7 @@ package dev.regente.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.NanoClock;
+import dev.regente.election.platform.NanoClock;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.runtime.CallbackThread;
 import java.time.Duration;

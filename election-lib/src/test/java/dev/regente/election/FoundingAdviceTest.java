@@ -2,15 +2,17 @@ package dev.regente.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.founding.Decision;
-import dev.regente.election.founding.Lineage;
-import dev.regente.election.founding.Plan;
-import dev.regente.election.founding.Voters;
+import dev.regente.election.confirmation.Decision;
+import dev.regente.election.confirmation.Lineage;
+import dev.regente.election.confirmation.Plan;
+import dev.regente.election.confirmation.Voters;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.protocol.MemberList.Member;
 import dev.regente.election.runtime.AdviceLog.Advice;
 import dev.regente.election.runtime.AdviceLog.Level;
+import dev.regente.election.runtime.FoundingAdvice;
+import dev.regente.election.runtime.FoundingMessages;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +43,7 @@ class FoundingAdviceTest {
                 new Decision.Edit(voters, awaitsVote, join, false, false, Set.of(), Set.of(), silent),
                 Map.of());
         FoundingMessages messages = new FoundingMessages(
-                new OperatorCommands(local.config(), local.options, false),
+                local.options.createCommands(local.config(), false),
                 FoundingDriver.createSettings(local.config(), false, List.of(), local.options),
                 decision,
                 false,

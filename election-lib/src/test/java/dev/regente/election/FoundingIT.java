@@ -3,12 +3,12 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.members.StoppedNode;
+import dev.regente.election.net.LoopbackPorts;
+import dev.regente.election.net.SharedKeyFile;
 import dev.regente.election.observe.Health;
 import dev.regente.election.runtime.CapturedLog;
 import dev.regente.election.runtime.FoundingHost;
-import dev.regente.election.security.SharedKeyFile;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.runtime.StoppedNode;
 import dev.regente.support.ReleasedLibraries;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -6,9 +6,9 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.net.Address;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
-import dev.regente.election.tcp.Address;
-import dev.regente.election.tcp.LoopbackPorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

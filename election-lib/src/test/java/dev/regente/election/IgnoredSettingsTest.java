@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.members.StoredMembersFormatter;
-import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.protocol.MemberList.Member;
+import dev.regente.election.runtime.StoredMembersFormatter;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,7 +3,7 @@ package dev.regente.election;
 import static dev.regente.election.AwaitElection.awaitState;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,8 +7,8 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
-import dev.regente.election.tcp.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

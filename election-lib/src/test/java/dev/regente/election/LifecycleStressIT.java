@@ -4,8 +4,8 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
-import dev.regente.election.tcp.LoopbackPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,10 +6,10 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.security.Authority;
-import dev.regente.election.security.SharedKeyFile;
-import dev.regente.election.security.TlsFiles;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.Authority;
+import dev.regente.election.net.LoopbackPorts;
+import dev.regente.election.net.SharedKeyFile;
+import dev.regente.election.net.TlsFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

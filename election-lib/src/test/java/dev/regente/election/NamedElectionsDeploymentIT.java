@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
-import dev.regente.election.tcp.LoopbackPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.runtime.CapturedLog;
-import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.support.Await;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.support.ReleasedLibraries;
 import java.nio.file.Files;
 import java.nio.file.Path;

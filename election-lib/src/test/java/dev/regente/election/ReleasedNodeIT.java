@@ -2,8 +2,8 @@ package dev.regente.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.security.SharedKeyFile;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
+import dev.regente.election.net.SharedKeyFile;
 import dev.regente.support.ReleasedLibraries;
 import java.nio.file.Path;
 import java.util.List;

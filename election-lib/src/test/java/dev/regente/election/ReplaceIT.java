@@ -5,11 +5,11 @@ import static dev.regente.election.AwaitElection.awaitVoters;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Counters;
 import dev.regente.election.observe.ElectionHttp;
 import dev.regente.election.observe.Health;
 import dev.regente.election.runtime.CapturedLog;
-import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.support.HttpAnswer;
 import java.io.IOException;
 import java.net.URI;

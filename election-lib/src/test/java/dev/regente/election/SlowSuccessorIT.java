@@ -6,9 +6,9 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.files.ProcessFileSystem;
-import dev.regente.election.files.VolatileDisk;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
+import dev.regente.election.platform.ProcessFileSystem;
+import dev.regente.election.platform.VolatileDisk;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -35,21 +35,21 @@ class SpreadTest {
         List<Integer> without = new ArrayList<>(nodes);
         without.remove(Integer.valueOf(3));
         Map<Integer, Integer> shares = new TreeMap<>();
-        Map<Integer, Integer> heirs = new TreeMap<>();
+        Map<Integer, Integer> successors = new TreeMap<>();
         for (int i = 0; i < NAMES; i++) {
             String name = "duty-" + i;
             int first = principal(name, nodes);
             int then = principal(name, without);
             shares.merge(first, 1, Integer::sum);
             if (first == 3) {
-                heirs.merge(then, 1, Integer::sum);
+                successors.merge(then, 1, Integer::sum);
             } else {
                 assertThat(then).as("%s stays where it is", name).isEqualTo(first);
             }
         }
         assertThat(shares.values()).allSatisfy(share -> assertThat(share).isBetween(520, 680));
-        assertThat(heirs).hasSize(4);
-        assertThat(heirs.values()).allSatisfy(share -> assertThat(share).isBetween(110, 190));
+        assertThat(successors).hasSize(4);
+        assertThat(successors.values()).allSatisfy(share -> assertThat(share).isBetween(110, 190));
     }
 
     /** These values must not change: nodes of different versions must compute the same priorities. */

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.confirmation.TermRecord;
-import dev.regente.election.storage.RecordStore;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
+import dev.regente.election.platform.RecordStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

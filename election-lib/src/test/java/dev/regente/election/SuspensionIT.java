@@ -3,7 +3,7 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.loop.ClockReading;
+import dev.regente.election.platform.ClockReading;
 import dev.regente.election.runtime.NodeLoop;
 import java.lang.reflect.Field;
 import java.time.Duration;

@@ -6,8 +6,8 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
-import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.support.JdbcCall;
 import java.nio.file.Path;
 import java.sql.SQLException;

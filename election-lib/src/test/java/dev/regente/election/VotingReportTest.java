@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.confirmation.NonVoting;
 import dev.regente.election.confirmation.NonVoting.Cause;
-import dev.regente.election.files.ShellWords;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.platform.ShellWords;
+import dev.regente.election.runtime.OperatorCommands;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class VotingReportTest {
                 .peers("1=127.0.0.1:7101,2=127.0.0.1:7102")
                 .data(Path.of("n1"))
                 .build();
-        return new OperatorCommands(election.config(), election.local().options, hasNamedElections);
+        return election.local().options.createCommands(election.config(), hasNamedElections);
     }
 
     private static VotingState describe(Cause cause, List<NodeId> nodes, boolean hasNamedElections) {

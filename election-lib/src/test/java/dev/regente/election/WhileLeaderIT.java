@@ -3,11 +3,11 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.loop.NanoClock;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
+import dev.regente.election.platform.NanoClock;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionNotice;
-import dev.regente.election.tcp.LoopbackPorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

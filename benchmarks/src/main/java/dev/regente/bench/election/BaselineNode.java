@@ -1,6 +1,6 @@
 package dev.regente.bench.election;
 
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -10,7 +10,7 @@ import dev.regente.election.Lead;
 import dev.regente.election.Safety;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -2,8 +2,8 @@ package dev.regente.bench.election;
 
 import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.election.kubernetes.KubernetesLeases;
-import dev.regente.election.security.CredentialException;
-import dev.regente.election.security.SharedKeyFile;
+import dev.regente.election.net.CredentialException;
+import dev.regente.election.net.SharedKeyFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

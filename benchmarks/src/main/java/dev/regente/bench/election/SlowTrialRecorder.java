@@ -2,7 +2,7 @@ package dev.regente.bench.election;
 
 import dev.regente.bench.tool.MarkdownReport;
 import dev.regente.bench.tool.Timings;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Threads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

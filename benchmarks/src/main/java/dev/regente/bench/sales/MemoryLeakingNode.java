@@ -1,7 +1,7 @@
 package dev.regente.bench.sales;
 
 import dev.regente.bench.tool.Sleeper;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,6 +1,6 @@
 package dev.regente.cli.demo;
 
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Threads;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.file.model.CatalogEntry;

@@ -1,7 +1,7 @@
 package dev.regente.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Threads;
 import dev.regente.sales.client.model.FailureOutcome;
 import dev.regente.sales.client.model.ReportQuery;
 import dev.regente.sales.client.model.Sale;

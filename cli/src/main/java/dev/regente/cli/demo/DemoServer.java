@@ -3,7 +3,7 @@ package dev.regente.cli.demo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Threads;
 import dev.regente.sim.view.LiveServer;
 import java.io.IOException;
 import java.net.InetAddress;

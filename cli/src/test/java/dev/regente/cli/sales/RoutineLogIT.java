@@ -2,7 +2,7 @@ package dev.regente.cli.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.text.InstanceNames;
+import dev.regente.election.platform.InstanceNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

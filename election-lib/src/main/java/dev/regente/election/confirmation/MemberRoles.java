@@ -5,8 +5,8 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Roster.Member;
 import dev.regente.election.kernel.Roster.Role;
 import dev.regente.election.kernel.StateFields;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.LocalNode;
+import dev.regente.election.protocol.MemberList;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -37,7 +37,7 @@ final class MemberRoles {
         reports.values().forEach(this::applyToFirstList);
     }
 
-    void useStoredList(Configuration stored) {
+    void useStoredList(MemberList stored) {
         List<Member> listed = stored.toRoster(node.self()).members();
         boolean hasCandidate = listed.stream().anyMatch(each -> combine(each).role() == Role.VOTER);
         node.setMembers(
@@ -50,7 +50,7 @@ final class MemberRoles {
                 .removeIf(id ->
                         !node.roster().contains(id) && !node.connectedPeers().contains(id));
         reports.put(peer.id(), peer);
-        Configuration stored = voter.termRecord().configuration();
+        MemberList stored = voter.termRecord().memberList();
         if (stored == null) {
             applyToFirstList(peer);
         } else {

@@ -2,7 +2,7 @@ package dev.regente.election.confirmation;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.MemberList;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ public record MembershipConflicts(@Nullable NodeId staleBy, List<Long> earlierDi
     /** Keeps only the last entries of {@code earlierDisks}, at most as many as a cluster can have members. */
     public MembershipConflicts {
         int size = earlierDisks.size();
-        earlierDisks = List.copyOf(earlierDisks.subList(Math.max(0, size - Configuration.MOST_MEMBERS), size));
+        earlierDisks = List.copyOf(earlierDisks.subList(Math.max(0, size - MemberList.MOST_MEMBERS), size));
     }
 
     MembershipConflicts withEarlierDisk(long identity) {

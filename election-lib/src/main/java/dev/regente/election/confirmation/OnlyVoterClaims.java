@@ -4,8 +4,8 @@ import static dev.regente.election.protocol.SavedFlags.optionalFlag;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.LocalNode;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.Rule;
 import java.util.List;
 import java.util.TreeMap;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 final class OnlyVoterClaims {
     private final LocalNode node;
 
-    /** The {@linkplain Configuration.Id#changeCount number of changes} in the list of each sender. */
+    /** The {@linkplain MemberList.Id#changeCount number of changes} in the list of each sender. */
     private final TreeMap<NodeId, Long> changeCounts = new TreeMap<>();
     /** Whether an operator has decided that this restored disk may believe a claim. */
     private boolean isForced;
@@ -33,7 +33,7 @@ final class OnlyVoterClaims {
      * Returns whether {@code newer} names this node as the only voter, although its own list has others. Without others, the
      * node can safely adopt that list, and then skips the earlier terms.
      */
-    boolean isClaim(Configuration newer) {
+    boolean isClaim(MemberList newer) {
         return newer.voters().size() == 1
                 && newer.voters().contains(node.self())
                 && !node.otherVoters().isEmpty()
@@ -41,12 +41,12 @@ final class OnlyVoterClaims {
     }
 
     /** Records a claim, and returns whether it is the sender's first. */
-    boolean add(NodeId from, Configuration list) {
+    boolean add(NodeId from, MemberList list) {
         return changeCounts.put(from, list.id().changeCount()) == null;
     }
 
     /** Drops the claims that an adopted list has superseded. One from before the shrinking supersedes none. */
-    void onAdopted(Configuration list) {
+    void onAdopted(MemberList list) {
         changeCounts.values().removeIf(count -> count <= list.id().changeCount());
     }
 

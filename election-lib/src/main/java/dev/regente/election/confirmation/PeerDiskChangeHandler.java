@@ -52,7 +52,7 @@ record PeerDiskChangeHandler(
     /**
      * Updates the disk identity that this node has recorded for a peer, if the peer's answer comes from a different
      * disk. The answer can be trusted, because only an admitted disk sends it. This node may have missed the
-     * replacement of the peer's disk if its own disk was restored, or if it knows the peer only from the configuration.
+     * replacement of the peer's disk if its own disk was restored, or if it knows the peer only from the member list.
      */
     void updateDiskIdentity(NodeId from, long identity, ReplaceAccepted answer) {
         Long known = peers.findIdentity(from);

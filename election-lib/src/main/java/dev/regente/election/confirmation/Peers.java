@@ -2,9 +2,9 @@ package dev.regente.election.confirmation;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.LocalNode;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.Rule;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,7 +61,7 @@ final class Peers {
 
     /** Returns whether the known disk of {@code peer} is the one that it joined with, and may have replaced since. */
     boolean isKnownAsAdded(NodeId peer) {
-        Configuration members = voter.termRecord().configuration();
+        MemberList members = voter.termRecord().memberList();
         Long known = findIdentity(peer);
         return members != null
                 && known != null

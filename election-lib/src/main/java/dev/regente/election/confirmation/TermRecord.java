@@ -2,8 +2,8 @@ package dev.regente.election.confirmation;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.History;
+import dev.regente.election.protocol.MemberList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param ackedLeader the leader acknowledged in that term; overwritten, but never cleared
  * @param leaseNanos the longest barrier that may still be in force when this voter restarts (rule R5)
  * @param disk the disk that holds the record
- * @param configuration the newest member list (rule R14); null if the members are still those in the settings
+ * @param memberList the newest member list (rule R14); null if the members are still those in the settings
  * @param conflicts the conflicts with other nodes' membership histories (rule R15)
  */
 public record TermRecord(
@@ -33,7 +33,7 @@ public record TermRecord(
         NodeId ackedLeader,
         long leaseNanos,
         Disk disk,
-        @Nullable Configuration configuration,
+        @Nullable MemberList memberList,
         MembershipConflicts conflicts) {
 
     /** The name of the store for these records; it keeps only the last one. */
@@ -143,27 +143,27 @@ public record TermRecord(
     }
 
     /**
-     * Returns the ids of former members. They are taken from the configuration's history, and also from the nodes whose
+     * Returns the ids of former members. They are taken from the member list's history, and also from the nodes whose
      * disks are known but that are no longer members, because release 0.3 kept no history.
      */
     public Set<NodeId> collectRemovedMembers() {
         Set<NodeId> removed = new TreeSet<>();
-        if (configuration != null) {
-            removed.addAll(configuration.history().removed());
+        if (memberList != null) {
+            removed.addAll(memberList.history().removed());
             removed.addAll(disk.peers.listNodes());
             removed.add(disk.self);
-            configuration.members().forEach(each -> removed.remove(each.id()));
+            memberList.members().forEach(each -> removed.remove(each.id()));
         }
         return removed;
     }
 
     /** Returns whether a node of this number was a member, and is none now. */
     public boolean wasRemoved() {
-        if (configuration == null || configuration.member(disk.self).isPresent()) {
+        if (memberList == null || memberList.member(disk.self).isPresent()) {
             return false;
         }
         // A full history may have dropped this node, but its own disk still knows that it had a vote.
-        List<NodeId> removed = configuration.history().removed();
+        List<NodeId> removed = memberList.history().removed();
         return removed.contains(disk.self)
                 || (removed.size() == History.MOST_REMOVED && (disk.admitted || disk.returned));
     }
@@ -171,19 +171,12 @@ public record TermRecord(
     TermRecord withNextBoot(long barrierNanos) {
         long longest = Math.max(leaseNanos, barrierNanos);
         return new TermRecord(
-                promisedTerm,
-                promisedTo,
-                ackedTerm,
-                ackedLeader,
-                longest,
-                disk.withNextBoot(),
-                configuration,
-                conflicts);
+                promisedTerm, promisedTo, ackedTerm, ackedLeader, longest, disk.withNextBoot(), memberList, conflicts);
     }
 
     TermRecord with(Disk other) {
         return new TermRecord(
-                promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, other, configuration, conflicts);
+                promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, other, memberList, conflicts);
     }
 
     /**
@@ -192,7 +185,7 @@ public record TermRecord(
      * @param barrierNanos the longest barrier that can still be in force here
      */
     TermRecord withAck(long term, NodeId leader, long barrierNanos) {
-        return new TermRecord(term, leader, term, leader, barrierNanos, disk, configuration, conflicts);
+        return new TermRecord(term, leader, term, leader, barrierNanos, disk, memberList, conflicts);
     }
 
     /**
@@ -200,7 +193,7 @@ public record TermRecord(
      * off.
      */
     TermRecord withAckOnly(long term, NodeId leader, long barrierNanos) {
-        return new TermRecord(promisedTerm, promisedTo, term, leader, barrierNanos, disk, configuration, conflicts);
+        return new TermRecord(promisedTerm, promisedTo, term, leader, barrierNanos, disk, memberList, conflicts);
     }
 
     /**
@@ -210,7 +203,7 @@ public record TermRecord(
     TermRecord asReplacementOfLostDisk(long term, long barrierNanos) {
         // A replacement disk belongs to the cluster that has accepted it, so earlier conflicts no longer apply.
         MembershipConflicts kept = disk.returned ? conflicts : MembershipConflicts.NONE;
-        return new TermRecord(term, null, 0, null, barrierNanos, disk.asAdmitted(), configuration, kept);
+        return new TermRecord(term, null, 0, null, barrierNanos, disk.asAdmitted(), memberList, kept);
     }
 
     /**
@@ -218,7 +211,7 @@ public record TermRecord(
      * or acknowledgement sets {@link #promisedTo} again.
      */
     public TermRecord withoutRepeatableVote() {
-        return new TermRecord(promisedTerm, null, ackedTerm, ackedLeader, leaseNanos, disk, configuration, conflicts);
+        return new TermRecord(promisedTerm, null, ackedTerm, ackedLeader, leaseNanos, disk, memberList, conflicts);
     }
 
     /** Returns the identities of the disks that this node knows of these peers. */
@@ -241,13 +234,13 @@ public record TermRecord(
                 term, null, 0, null, leaseNanos, alone, null, new MembershipConflicts(null, conflicts.earlierDisks()));
     }
 
-    /** Replaces the configuration. */
-    TermRecord with(Configuration newer) {
+    /** Replaces the member list. */
+    TermRecord with(MemberList newer) {
         return new TermRecord(promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, disk, newer, conflicts);
     }
 
     TermRecord with(MembershipConflicts found) {
-        return new TermRecord(promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, disk, configuration, found);
+        return new TermRecord(promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, disk, memberList, found);
     }
 
     /** Returns this record as plain data. */
@@ -268,7 +261,7 @@ public record TermRecord(
         rec = disk.copy != 0 ? rec.with("copy", disk.copy) : rec;
         rec = disk.returned ? rec.with("returned", true) : rec;
         rec = conflicts.equals(MembershipConflicts.NONE) ? rec : rec.with("conflicts", conflicts.toValue());
-        return configuration == null ? rec : rec.with("configuration", configuration.toValue());
+        return memberList == null ? rec : rec.with("configuration", memberList.toValue());
     }
 
     /**
@@ -300,7 +293,7 @@ public record TermRecord(
                         rec.has("replacing") && rec.flag("replacing"),
                         rec.has("copy") ? rec.num("copy") : 0,
                         rec.has("returned") && rec.flag("returned")),
-                rec.has("configuration") ? Configuration.fromValue((Value.Rec) rec.get("configuration")) : null,
+                rec.has("configuration") ? MemberList.fromValue((Value.Rec) rec.get("configuration")) : null,
                 rec.has("conflicts") ? MembershipConflicts.fromValue(rec.rec("conflicts")) : MembershipConflicts.NONE);
     }
 }

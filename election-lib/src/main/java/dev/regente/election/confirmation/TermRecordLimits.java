@@ -3,8 +3,8 @@ package dev.regente.election.confirmation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.ValueCodec;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.History;
+import dev.regente.election.protocol.MemberList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,17 +32,17 @@ final class TermRecordLimits {
      * Returns the record with the disks of the members and of the last {@link History#MOST_REMOVED} removed nodes. It
      * keeps fewer of the latter if the members need the room.
      *
-     * @param roster the members if the record has no configuration
+     * @param roster the members if the record has no member list
      */
     static TermRecord forgetOldDisks(TermRecord record, Roster roster) {
-        Configuration configuration = record.configuration();
+        MemberList memberList = record.memberList();
         List<NodeId> removed =
-                configuration == null ? List.of() : configuration.history().removed();
+                memberList == null ? List.of() : memberList.history().removed();
         // The oldest come first. A node that the history lacks is older than all that it has.
         List<NodeId> former = record.disk().peers().listNodes().stream()
-                .filter(id -> configuration == null
+                .filter(id -> memberList == null
                         ? !roster.contains(id)
-                        : configuration.member(id).isEmpty())
+                        : memberList.member(id).isEmpty())
                 .sorted(Comparator.comparingInt(removed::indexOf))
                 .toList();
         TermRecord smaller = record;
@@ -58,8 +58,8 @@ final class TermRecordLimits {
     }
 
     /** Returns whether a node with this record can store {@code next} and the disks of all its members. */
-    static boolean hasRoomFor(TermRecord record, Configuration next) {
-        Configuration now = record.configuration();
+    static boolean hasRoomFor(TermRecord record, MemberList next) {
+        MemberList now = record.memberList();
         if (now != null && next.members().size() < now.members().size()) {
             // A removal frees more than its step of the history takes.
             return true;
@@ -68,8 +68,8 @@ final class TermRecordLimits {
         for (NodeId each : disk.peers().listNodes()) {
             disk = disk.withoutPeer(each);
         }
-        List<Configuration.Member> members = new ArrayList<>();
-        for (Configuration.Member each : next.members()) {
+        List<MemberList.Member> members = new ArrayList<>();
+        for (MemberList.Member each : next.members()) {
             if (!each.id().equals(disk.self())) {
                 disk = disk.withPeer(
                         each.id(), LONGEST_IDENTITY, record.disk().peers().findRestoredBoot(each.id()));
@@ -77,9 +77,9 @@ final class TermRecordLimits {
             // The list names the disk of a member only from the change that gives it a vote.
             boolean isNew = now != null && now.member(each.id()).isEmpty();
             long identity = isNew || each.identity() != 0 ? LONGEST_IDENTITY : 0;
-            members.add(new Configuration.Member(each.id(), each.role(), each.priority(), each.address(), identity));
+            members.add(new MemberList.Member(each.id(), each.role(), each.priority(), each.address(), identity));
         }
-        Configuration largest = new Configuration(next.term(), next.version(), members);
+        MemberList largest = new MemberList(next.term(), next.version(), members);
         // After a removal, an addition can be a return to the earlier size, so it may use all the room.
         boolean hasOnlyGrown = now != null
                 && next.members().size() > now.members().size()

@@ -8,7 +8,6 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Invariant;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatNack;
@@ -17,6 +16,7 @@ import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
 import dev.regente.election.protocol.LocalNode;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.Rule;
 
 /**
@@ -110,7 +110,7 @@ final class Voter {
                         && node.hasVote()
                         && !node.otherVoters().isEmpty());
         record = restored.withNextBoot(node.settings().barrierNanos());
-        if (record.configuration() != null) {
+        if (record.memberList() != null) {
             // Releases up to 0.7 forgot no disk, and may have filled the record.
             record = TermRecordLimits.forgetOldDisks(record, node.roster());
         }
@@ -400,8 +400,8 @@ final class Voter {
     }
 
     /** Stores the member list (rule R14). Returns the number of the write. */
-    long storeConfiguration(Configuration configuration) {
-        return store(record.with(configuration));
+    long storeMemberList(MemberList memberList) {
+        return store(record.with(memberList));
     }
 
     /** Stores the conflicts with other nodes' membership histories (rule R15). */

@@ -1,9 +1,9 @@
 package dev.regente.election.fencing;
 
-import dev.regente.election.files.AtomicFiles;
-import dev.regente.election.files.JvmLock;
-import dev.regente.election.loop.Durations;
-import dev.regente.election.loop.Log;
+import dev.regente.election.platform.AtomicFiles;
+import dev.regente.election.platform.Durations;
+import dev.regente.election.platform.JvmLock;
+import dev.regente.election.platform.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;

@@ -1,9 +1,9 @@
 package dev.regente.election.fencing;
 
-import dev.regente.election.files.AtomicFiles;
-import dev.regente.election.files.FileBytes;
-import dev.regente.election.files.JvmLock;
-import dev.regente.election.files.ProcessLock;
+import dev.regente.election.platform.AtomicFiles;
+import dev.regente.election.platform.FileBytes;
+import dev.regente.election.platform.JvmLock;
+import dev.regente.election.platform.ProcessLock;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLockInterruptionException;

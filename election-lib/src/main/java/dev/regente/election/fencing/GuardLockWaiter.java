@@ -1,6 +1,6 @@
 package dev.regente.election.fencing;
 
-import dev.regente.election.loop.NanoClock;
+import dev.regente.election.platform.NanoClock;
 import java.io.IOException;
 import java.nio.channels.FileLockInterruptionException;
 import java.nio.file.Path;

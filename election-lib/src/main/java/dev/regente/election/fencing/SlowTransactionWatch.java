@@ -1,7 +1,7 @@
 package dev.regente.election.fencing;
 
-import dev.regente.election.loop.Durations;
-import dev.regente.election.loop.Log;
+import dev.regente.election.platform.Durations;
+import dev.regente.election.platform.Log;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;

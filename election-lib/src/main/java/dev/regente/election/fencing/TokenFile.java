@@ -1,6 +1,6 @@
 package dev.regente.election.fencing;
 
-import dev.regente.election.files.FileBytes;
+import dev.regente.election.platform.FileBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -28,7 +28,7 @@ public record Table(String name) {
      * see a commit that was never replicated, because its wait for the standby was cancelled. There, this method locks
      * the rows with {@code FOR UPDATE}: committing that lock waits for the standby again.
      */
-    public <T> List<T> queryReplicated(
+    <T> List<T> queryReplicated(
             Connection connection, String sql, TimeLimitedSql.RowReader<T> reader, @Nullable Object... values)
             throws SQLException {
         if (Dialect.of(connection) != Dialect.POSTGRESQL) {

@@ -1,6 +1,6 @@
 package dev.regente.election.jdbc;
 
-import dev.regente.election.loop.NanoClock;
+import dev.regente.election.platform.NanoClock;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,6 +1,6 @@
 package dev.regente.election.jdbc;
 
-import dev.regente.election.loop.Log;
+import dev.regente.election.platform.Log;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;

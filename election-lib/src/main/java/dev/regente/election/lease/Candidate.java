@@ -1,6 +1,6 @@
 package dev.regente.election.lease;
 
-import dev.regente.election.lease.kernel.HolderIdentity;
+import dev.regente.election.confirmation.HolderIdentity;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.regente.election.lease;
 
-import dev.regente.election.tcp.Address;
+import dev.regente.election.net.Address;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.regente.election.Lead;
 import dev.regente.election.Leadership;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.recording.JsonLine;
+import dev.regente.election.protocol.JsonLine;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

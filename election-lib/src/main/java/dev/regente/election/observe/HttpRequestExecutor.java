@@ -1,7 +1,7 @@
 package dev.regente.election.observe;
 
-import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.NanoClock;
+import dev.regente.election.platform.Threads;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
 package dev.regente.election.observe;
 
-import dev.regente.election.loop.Log;
+import dev.regente.election.platform.Log;
 
 /**
  * A logger for code that must not wait for a blocked appender, such as the callback {@code onRevoked}.

@@ -1,7 +1,7 @@
 package dev.regente.election.observe;
 
-import dev.regente.election.files.AtomicFiles;
-import dev.regente.election.loop.Log;
+import dev.regente.election.platform.AtomicFiles;
+import dev.regente.election.platform.Log;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package dev.regente.election.observe;
 
-import dev.regente.election.loop.SupervisedThread;
+import dev.regente.election.platform.SupervisedThread;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;

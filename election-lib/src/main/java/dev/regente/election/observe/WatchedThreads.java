@@ -1,7 +1,7 @@
 package dev.regente.election.observe;
 
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.SupervisedThread;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.SupervisedThread;
 
 /**
  * A thread group that logs the death of a thread of the JDK's HTTP server. An {@link Error}, such as an {@code

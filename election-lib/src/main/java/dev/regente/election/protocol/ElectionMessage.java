@@ -11,8 +11,8 @@ import java.util.Map;
  * and its boot number, so that messages from before a restart, or from another disk under the same node id, are
  * recognised (rule R13).
  *
- * <p>The package {@link dev.regente.election.confirmation} defines the terms, such as barrier and configuration. A
- * <i>row</i> is a {@link RegisterRow}. The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>The package {@link dev.regente.election.confirmation} defines the terms, such as barrier and release. A
+ * <i>row</i> is a {@link LeaseRow}. The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  *
  * <p>Several messages share two fields: {@code toBoot} is the boot number of the node that is being answered, and
  * {@code barredNanos} is how long the sender's barrier for another node still runs.
@@ -54,7 +54,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         }
         Body stated = new AckWithLease(ack, leaseNanos, driftPpm);
         return new ElectionMessage(
-                identity, boot, content instanceof Marked ? new Marked(configuration(), stated) : stated);
+                identity, boot, content instanceof Marked ? new Marked(memberList(), stated) : stated);
     }
 
     /** Returns the times with which a leader that has {@code own} may count this acknowledgement (rule R4). */
@@ -62,9 +62,9 @@ public record ElectionMessage(long identity, int boot, Body content) {
         return unmarked() instanceof AckWithLease it ? own.limitedBy(it.leaseNanos(), it.driftPpm()) : own;
     }
 
-    /** Returns the configuration that the sender has stored (rule R14). */
-    public Configuration.Id configuration() {
-        return content instanceof Marked marked ? marked.configuration() : Configuration.Id.FIRST;
+    /** Returns the member list that the sender has stored (rule R14). */
+    public MemberList.Id memberList() {
+        return content instanceof Marked marked ? marked.memberList() : MemberList.Id.FIRST;
     }
 
     /**
@@ -94,8 +94,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
         TYPES.put(HeartbeatAck.class, "ACK");
         TYPES.put(AckWithLease.class, "ACK");
         TYPES.put(HeartbeatNack.class, "NACK");
-        TYPES.put(PreCheck.class, "PRECHECK");
-        TYPES.put(PreCheckAnswer.class, "PRECHECK-ANSWER");
+        TYPES.put(PreVote.class, "PRECHECK");
+        TYPES.put(PreVoteAnswer.class, "PRECHECK-ANSWER");
         TYPES.put(Vote.class, "VOTE");
         TYPES.put(VoteGranted.class, "GRANTED");
         TYPES.put(VoteRefused.class, "REFUSED");
@@ -121,10 +121,10 @@ public record ElectionMessage(long identity, int boot, Body content) {
     }
 
     /**
-     * Wraps a message with the id of the sender's stored configuration. It is not used before the first membership
+     * Wraps a message with the id of the sender's stored member list. It is not used before the first membership
      * change.
      */
-    public record Marked(Configuration.Id configuration, Body body) implements Body {
+    public record Marked(MemberList.Id memberList, Body body) implements Body {
         @Override
         public String type() {
             return body.type();
@@ -132,12 +132,12 @@ public record ElectionMessage(long identity, int boot, Body content) {
     }
 
     /**
-     * Tells a node of the sender's configuration.
+     * Tells a node of the sender's member list.
      *
      * @param knownDisk the identity under which the sender knows the receiver; 0 if there is none, or the sender does
      *     not say
      */
-    public record NewMembers(Configuration members, long knownDisk) implements Body {
+    public record NewMembers(MemberList members, long knownDisk) implements Body {
         @Override
         public String toString() {
             return "NewMembers[members=" + members + "]";
@@ -203,16 +203,16 @@ public record ElectionMessage(long identity, int boot, Body content) {
      * A pre-vote: asks whether the receiver would vote for the sender, without binding the receiver (rule R9). A
      * negative {@code round} marks a probe, which only tests the connection.
      */
-    public record PreCheck(long round, Release release) implements Body {}
+    public record PreVote(long round, Release release) implements Body {}
 
     /**
-     * The answer to a {@link PreCheck}. When a no becomes a yes, the answer is sent again.
+     * The answer to a {@link PreVote}. When a no becomes a yes, the answer is sent again.
      *
      * @param leader the leader that the sender still knows, which is why it answers no; or null
      * @param term the term of that leader
      * @param barredNanos how long the sender's barrier for another node still runs, 0 if there is none
      */
-    public record PreCheckAnswer(
+    public record PreVoteAnswer(
             int toBoot, long round, boolean yes, NodeId leader, long term, long barredNanos, long promisedTerm)
             implements Body {}
 
@@ -236,16 +236,16 @@ public record ElectionMessage(long identity, int boot, Body content) {
      *
      * @param next the new row; null to read only
      */
-    public record ChangeRow(long request, RegisterRow expected, RegisterRow next) implements Body {}
+    public record ChangeRow(long request, LeaseRow expected, LeaseRow next) implements Body {}
 
     /** The lease store's answer, with the row after the request. The row is null if the store has failed. */
-    public record RowAnswer(long request, RegisterRow row) implements Body {}
+    public record RowAnswer(long request, LeaseRow row) implements Body {}
 
     /**
      * The heartbeat from the holder of the lease store's row to the other candidates. The answer repeats {@code
      * stampNanos}, the send time.
      */
-    public record HoldsRow(RegisterRow row, long stampNanos) implements Body {}
+    public record HoldsRow(LeaseRow row, long stampNanos) implements Body {}
 
     /**
      * Tells the other candidates that the holder of the lease store's row has stopped leading.
@@ -253,7 +253,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
      * @param row the row that the former holder is now writing to the store
      * @param target the candidate that should take the row next, or null for any
      */
-    public record ReleasesRow(RegisterRow row, NodeId target) implements Body {}
+    public record ReleasesRow(LeaseRow row, NodeId target) implements Body {}
 
     /**
      * The first message between two candidates of a lease store.
@@ -492,14 +492,14 @@ public record ElectionMessage(long identity, int boot, Body content) {
      * @param boot the successor's boot number, as the leader knows it
      * @param term the term in which the voters may vote for the successor
      */
-    public record Heir(NodeId node, int boot, long term) {}
+    public record Successor(NodeId node, int boot, long term) {}
 
     /**
      * Announces that the sender has permanently given up its leadership in this term.
      *
-     * @param heir the successor, or null if any node may campaign
+     * @param successor the successor, or null if any node may campaign
      */
-    public record Resigned(long term, Heir heir) implements Body {}
+    public record Resigned(long term, Successor successor) implements Body {}
 
     @Override
     public String toString() {

@@ -94,7 +94,7 @@ public sealed interface ElectionNotice extends Notice {
      *
      * @param isFirstDisk whether this node votes with the data directory that it had when it joined
      */
-    record MembersChanged(Configuration configuration, boolean isFirstDisk) implements ElectionNotice {}
+    record MembersChanged(MemberList memberList, boolean isFirstDisk) implements ElectionNotice {}
 
     /**
      * A change of the member list was begun or refused.

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The earlier versions of a cluster's member list ({@link Configuration}). The history may be incomplete, because its
+ * The earlier versions of a cluster's member list ({@link MemberList}). The history may be incomplete, because its
  * size is limited and release 0.3 neither stores nor forwards it.
  *
  * @param steps the versions before the present one, the oldest first

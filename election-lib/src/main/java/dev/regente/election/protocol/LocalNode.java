@@ -28,8 +28,8 @@ public final class LocalNode {
     private List<NodeId> others;
     private List<NodeId> otherVoters;
     private int quorum;
-    /** The id of the member list (configuration) that is on this node's disk. Each message carries it (rule R14). */
-    private Configuration.Id stored = Configuration.Id.FIRST;
+    /** The id of the member list that is on this node's disk. Each message carries it (rule R14). */
+    private MemberList.Id stored = MemberList.Id.FIRST;
 
     private final Set<NodeId> connectedPeers = new TreeSet<>();
     private final Deadlines deadlines;
@@ -97,9 +97,9 @@ public final class LocalNode {
         updatePeerLists();
     }
 
-    /** Records that {@code configuration} is durable, so that all further messages carry its id. */
-    public void setStoredConfiguration(Configuration.Id configuration) {
-        stored = configuration;
+    /** Records that {@code memberList} is durable, so that all further messages carry its id. */
+    public void setStoredMemberList(MemberList.Id memberList) {
+        stored = memberList;
     }
 
     /**
@@ -196,7 +196,7 @@ public final class LocalNode {
 
     /** Sends a message to a peer. */
     public void send(NodeId to, ElectionMessage.Body body) {
-        boolean isFirst = stored.equals(Configuration.Id.FIRST);
+        boolean isFirst = stored.equals(MemberList.Id.FIRST);
         ElectionMessage message =
                 new ElectionMessage(identity, boot, isFirst ? body : new ElectionMessage.Marked(stored, body));
         ElectionSettings.Times times = settings.times();
@@ -245,11 +245,11 @@ public final class LocalNode {
         if (!roster.equals(before)) {
             updatePeerLists();
         }
-        if (state.optional("storedTerm", !stored.equals(Configuration.Id.FIRST))) {
-            stored = new Configuration.Id(
+        if (state.optional("storedTerm", !stored.equals(MemberList.Id.FIRST))) {
+            stored = new MemberList.Id(
                     state.number("storedTerm", stored.term()), state.number("storedVersion", stored.version()));
         } else {
-            stored = Configuration.Id.FIRST;
+            stored = MemberList.Id.FIRST;
         }
         quorum = state.optional("quorum", quorum != settings.roster().quorum())
                 ? state.integer("quorum", quorum)

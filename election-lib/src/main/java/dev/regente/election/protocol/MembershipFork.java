@@ -20,7 +20,7 @@ public record MembershipFork(@Nullable NodeId soleVoter) {
      * Compares the histories of two member lists, and returns their fork if they have diverged. Returns empty if, as
      * far as the histories show, both lists may belong to one cluster.
      */
-    public static Optional<MembershipFork> detect(Configuration a, Configuration b) {
+    public static Optional<MembershipFork> detect(MemberList a, MemberList b) {
         long lower = Math.min(a.version(), b.version());
         long shared = lower;
         // Find the earliest difference, because two branches may later arrive at the same members again.
@@ -34,7 +34,7 @@ public record MembershipFork(@Nullable NodeId soleVoter) {
         NodeId soleVoter = last != null && last.equals(b.findHistoryStep(shared)) ? last.soleVoter() : null;
         // A single differing change is normal: a leader may fail before a majority has stored its last change, and the
         // next leader may make a different one.
-        Configuration older = a.id().compareTo(b.id()) < 0 ? a : b;
+        MemberList older = a.id().compareTo(b.id()) < 0 ? a : b;
         boolean isLostChange = shared == older.version() - 1 && a.term() != b.term() && soleVoter == null;
         return isLostChange ? Optional.empty() : Optional.of(new MembershipFork(soleVoter));
     }

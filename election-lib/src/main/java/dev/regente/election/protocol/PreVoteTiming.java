@@ -2,7 +2,7 @@ package dev.regente.election.protocol;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.Nominator.Confirmation;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,7 +49,7 @@ final class PreVoteTiming {
     }
 
     /** Times an answer to the running round, and returns whether it counts. If not, may ask its voter again. */
-    boolean accept(NodeId voter, PreCheckAnswer answer) {
+    boolean accept(NodeId voter, PreVoteAnswer answer) {
         if (!isRunning || timelyYes.contains(voter)) {
             return true;
         }
@@ -74,7 +74,7 @@ final class PreVoteTiming {
         return true;
     }
 
-    private boolean acceptSlowAnswer(NodeId voter, PreCheckAnswer answer) {
+    private boolean acceptSlowAnswer(NodeId voter, PreVoteAnswer answer) {
         if (!confirmation.mayAnotherVoterLead()) {
             // Nobody would profit if this node held back.
             return true;

@@ -95,7 +95,7 @@ public final class Stagger {
      * Handles the pre-vote of another node. If the sender has a higher rank, this node gives it time to win. Only the
      * first such pre-vote extends the wait.
      */
-    public void onPreVote(NodeId from, ElectionMessage.PreCheck preVote) {
+    public void onPreVote(NodeId from, ElectionMessage.PreVote preVote) {
         boolean isProbe = preVote.round() < 0;
         if (!isEnabled() || isProbe || !outranksThisNode(from)) {
             return;

@@ -1,7 +1,7 @@
 package dev.regente.election.runtime;
 
-import dev.regente.election.loop.LoopTimer;
-import dev.regente.election.loop.Timers;
+import dev.regente.election.platform.LoopTimer;
+import dev.regente.election.platform.Timers;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.ExitingThreads;
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.LoopTimer;
-import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.PolledTimers;
-import dev.regente.election.loop.SupervisedThread;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.ExitingThreads;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.LoopTimer;
+import dev.regente.election.platform.NanoClock;
+import dev.regente.election.platform.PolledTimers;
+import dev.regente.election.platform.SupervisedThread;
+import dev.regente.election.platform.Threads;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package dev.regente.election.runtime;
 
-import dev.regente.election.loop.Log;
-import dev.regente.election.tcp.MeshConfig;
+import dev.regente.election.net.MeshConfig;
+import dev.regente.election.platform.Log;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;

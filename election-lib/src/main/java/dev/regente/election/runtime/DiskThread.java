@@ -1,12 +1,12 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.Value;
-import dev.regente.election.loop.EventLoop;
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.NanoClock;
-import dev.regente.election.loop.SupervisedThread;
-import dev.regente.election.storage.StorageException;
-import dev.regente.election.storage.Store;
+import dev.regente.election.platform.EventLoop;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.NanoClock;
+import dev.regente.election.platform.StorageException;
+import dev.regente.election.platform.Store;
+import dev.regente.election.platform.SupervisedThread;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

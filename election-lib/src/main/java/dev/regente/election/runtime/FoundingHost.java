@@ -1,17 +1,17 @@
 package dev.regente.election.runtime;
 
-import dev.regente.election.founding.DecisionApplier;
-import dev.regente.election.founding.FoundingAsk;
-import dev.regente.election.founding.FoundingKernel;
-import dev.regente.election.founding.Lineage;
-import dev.regente.election.founding.NodeReport;
+import dev.regente.election.confirmation.DecisionApplier;
+import dev.regente.election.confirmation.FoundingAsk;
+import dev.regente.election.confirmation.FoundingKernel;
+import dev.regente.election.confirmation.Lineage;
+import dev.regente.election.confirmation.NodeReport;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.loop.Log;
-import dev.regente.election.tcp.Address;
-import dev.regente.election.tcp.AdminRequest;
+import dev.regente.election.net.Address;
+import dev.regente.election.net.AdminRequest;
+import dev.regente.election.platform.Log;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.Kernel;
-import dev.regente.election.loop.EventLoop;
+import dev.regente.election.platform.EventLoop;
 import java.util.ArrayDeque;
 
 /**

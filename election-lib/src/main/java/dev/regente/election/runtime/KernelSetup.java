@@ -6,15 +6,15 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
-import dev.regente.election.storage.Store;
-import dev.regente.election.tcp.AdminRequest;
+import dev.regente.election.net.AdminRequest;
+import dev.regente.election.platform.Store;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * A {@linkplain Kernel kernel} with its stores and listeners, ready to run on a node.
  *
- * @param name the name of the kernel and of its {@linkplain dev.regente.election.tcp channel}; the name must be unique
+ * @param name the name of the kernel and of its {@linkplain dev.regente.election.net channel}; the name must be unique
  *     on the node and the same on all nodes
  * @param kernel the protocol, not started yet
  * @param codec encodes and decodes the kernel's messages

@@ -1,12 +1,11 @@
 package dev.regente.election.runtime;
 
+import dev.regente.election.confirmation.HolderIdentity;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.LeaseRecord;
-import dev.regente.election.lease.kernel.HolderIdentity;
-import dev.regente.election.lease.runtime.LeaseStoreLink;
 import dev.regente.election.protocol.ElectionMessage;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.regente.election.runtime;
 
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.SupervisedThread;
-import dev.regente.election.loop.Threads;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.SupervisedThread;
+import dev.regente.election.platform.Threads;
 import java.util.concurrent.locks.LockSupport;
 
 /**

@@ -1,7 +1,7 @@
 package dev.regente.election.runtime;
 
-import dev.regente.election.loop.PauseHistory;
-import dev.regente.election.loop.PauseHistory.Pause;
+import dev.regente.election.platform.PauseHistory;
+import dev.regente.election.platform.PauseHistory.Pause;
 import java.util.List;
 import java.util.Optional;
 

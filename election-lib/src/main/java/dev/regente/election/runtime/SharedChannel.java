@@ -2,12 +2,12 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.net.BundleReader;
+import dev.regente.election.net.BundleWriter;
+import dev.regente.election.net.Mesh;
+import dev.regente.election.net.MeshConfig;
+import dev.regente.election.net.RoundKind;
 import dev.regente.election.protocol.ElectionMessage;
-import dev.regente.election.tcp.Mesh;
-import dev.regente.election.tcp.MeshConfig;
-import dev.regente.election.wire.BundleReader;
-import dev.regente.election.wire.BundleWriter;
-import dev.regente.election.wire.RoundKind;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Multiplexes many elections over one {@linkplain dev.regente.election.tcp channel}. Each election sees only the peers
+ * Multiplexes many elections over one {@linkplain dev.regente.election.net channel}. Each election sees only the peers
  * that have opened it too. Used on the event loop only.
  *
  * <p>All messages that are sent to one peer in one iteration of the event loop are packed into one network frame, whose

@@ -2,8 +2,8 @@ package dev.regente.election.schedule;
 
 import dev.regente.election.fencing.FencingGuard;
 import dev.regente.election.fencing.FileGuard;
-import dev.regente.election.files.AtomicFiles;
-import dev.regente.election.files.FileBytes;
+import dev.regente.election.platform.AtomicFiles;
+import dev.regente.election.platform.FileBytes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.regente.election.schedule;
 
-import dev.regente.election.loop.Log;
+import dev.regente.election.platform.Log;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobOwnership {
     private static final String OWNER = "/owner";
-    private static final String HEIR = "/heir";
+    private static final String SUCCESSOR = "/heir";
 
     private final JobRows rows;
     private final RunLockDriver lock;
@@ -118,7 +118,7 @@ final class JobOwnership {
         }
         ScheduleVersion schedule = (ScheduleVersion) rows.read(RowKey.SCHEDULE);
         boolean continues =
-                (schedule == null || schedule.fingerprint() == slots.computeFingerprint()) && tryBecomeHeir();
+                (schedule == null || schedule.fingerprint() == slots.computeFingerprint()) && tryBecomeSuccessor();
         Instant scheduledSince = schedule == null ? Instant.EPOCH : schedule.since();
         Instant since = continues ? scheduledSince : createdAt;
         // The owner's tokens cannot be compared with this cluster's, so a slot that has run gets the smallest.
@@ -132,10 +132,10 @@ final class JobOwnership {
      * Lets only one cluster catch up from a stored slot. A cluster that is renamed twice would otherwise repeat all that
      * it has run under its second name.
      */
-    private boolean tryBecomeHeir() throws IOException, SQLException {
+    private boolean tryBecomeSuccessor() throws IOException, SQLException {
         Slot own = new Slot(inherited.slot(), JobRows.hash(cluster), true);
-        Slot stored = rows.readNote(HEIR).orElse(null);
+        Slot stored = rows.readNote(SUCCESSOR).orElse(null);
         boolean isTaken = stored != null && stored.time().equals(own.time());
-        return isTaken ? stored.equals(own) : rows.replaceNote(HEIR, stored, own);
+        return isTaken ? stored.equals(own) : rows.replaceNote(SUCCESSOR, stored, own);
     }
 }

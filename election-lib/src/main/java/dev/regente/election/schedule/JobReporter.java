@@ -3,7 +3,7 @@ package dev.regente.election.schedule;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.LeaderElection;
-import dev.regente.election.loop.Log;
+import dev.regente.election.platform.Log;
 import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobEventListener;
 import dev.regente.election.schedule.kernel.JobSettings.Mode;

@@ -1,6 +1,6 @@
 package dev.regente.election.schedule;
 
-import dev.regente.election.loop.Log;
+import dev.regente.election.platform.Log;
 import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
 import dev.regente.election.schedule.kernel.JobStateRow.Run;

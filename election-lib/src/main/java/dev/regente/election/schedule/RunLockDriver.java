@@ -1,8 +1,8 @@
 package dev.regente.election.schedule;
 
-import dev.regente.election.loop.Durations;
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.NanoClock;
+import dev.regente.election.platform.Durations;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.NanoClock;
 import dev.regente.election.schedule.kernel.JobStateRow.Lock;
 import dev.regente.election.schedule.kernel.JobStateRow.RowKey;
 import dev.regente.election.schedule.kernel.RunLock;

@@ -4,7 +4,7 @@ import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Leadership;
 import dev.regente.election.jdbc.BorrowedConnection;
-import dev.regente.election.loop.RunningJobs;
+import dev.regente.election.platform.RunningJobs;
 import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobSettings;
 import dev.regente.election.schedule.kernel.JobSettings.Mode;

@@ -1,7 +1,7 @@
 package dev.regente.election.schedule;
 
 import dev.regente.election.LeaderElection;
-import dev.regente.election.loop.Log;
+import dev.regente.election.platform.Log;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.regente.election.schedule;
 
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.loop.Log;
-import dev.regente.election.loop.NanoClock;
+import dev.regente.election.platform.Log;
+import dev.regente.election.platform.NanoClock;
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
 import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
 import dev.regente.election.schedule.kernel.Step;

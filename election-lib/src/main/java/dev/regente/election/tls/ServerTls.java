@@ -1,10 +1,10 @@
 package dev.regente.election.tls;
 
-import dev.regente.election.security.CertificateExpiry;
-import dev.regente.election.security.CredentialException;
-import dev.regente.election.security.HandshakeInMemory;
-import dev.regente.election.security.OwnCertificate;
-import dev.regente.election.security.TlsFailureMessages;
+import dev.regente.election.net.CertificateExpiry;
+import dev.regente.election.net.CredentialException;
+import dev.regente.election.net.HandshakeInMemory;
+import dev.regente.election.net.OwnCertificate;
+import dev.regente.election.net.TlsFailureMessages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -12,27 +12,27 @@ import static org.assertj.core.api.Assertions.entry;
 
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.HandOff;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatNack;
-import dev.regente.election.protocol.ElectionMessage.Heir;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.Release;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
+import dev.regente.election.protocol.ElectionMessage.Successor;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
 import dev.regente.election.protocol.ElectionNotice.LeaderChanged;
 import dev.regente.election.protocol.ElectionNotice.Suspected;
 import dev.regente.election.protocol.ElectionNotice.Trusted;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.Rule;
@@ -56,7 +56,7 @@ class CampaignTest {
     }
 
     private long preVoteAgain(List<Sent> preVotes) {
-        node.receive(1, new PreCheckAnswer(1, ((PreCheck) preVotes.get(0).body()).round(), true, null, 0, 0, 0));
+        node.receive(1, new PreVoteAnswer(1, ((PreVote) preVotes.get(0).body()).round(), true, null, 0, 0, 0));
         return node.kernel.termRecord().promisedTerm();
     }
 
@@ -133,16 +133,16 @@ class CampaignTest {
         assertThat(node.effects.timers())
                 .containsKey(Follower.LEADER_SILENT)
                 .doesNotContainKeys(Candidate.DEADLINE, Candidate.VOTE_AGAIN);
-        assertThat(receivers(node.fire(Follower.LEADER_SILENT), PreCheck.class)).containsExactly(1, 2);
+        assertThat(receivers(node.fire(Follower.LEADER_SILENT), PreVote.class)).containsExactly(1, 2);
     }
 
     @Test
     void refusedPreVoteGetsAYesWhenTheLeaderIsLost() {
         node.heartbeat(1, 1);
-        assertThat(node.receive(2, new PreCheck(5, null)))
-                .containsExactly(new Sent(2, new PreCheckAnswer(1, 5, false, N1, 1, 500 * MILLI, 1)));
+        assertThat(node.receive(2, new PreVote(5, null)))
+                .containsExactly(new Sent(2, new PreVoteAnswer(1, 5, false, N1, 1, 500 * MILLI, 1)));
         assertThat(node.fire(Follower.LEADER_SILENT))
-                .contains(new Sent(2, new PreCheckAnswer(1, 5, true, null, 0, 0, 1)));
+                .contains(new Sent(2, new PreVoteAnswer(1, 5, true, null, 0, 0, 1)));
         assertThat(node.notices)
                 .containsExactly(new Suspected(N1, "silent"), new LeaderChanged(null, 0, false, "silent"));
         node.heartbeat(1, 1);
@@ -181,9 +181,9 @@ class CampaignTest {
     void voterSupportsTheNamedSuccessorIfItKnowsThatProcess(int boot, boolean votes) {
         node.receive(2, new Greeting(N1, 4, 4, 3, false, false));
         node.heartbeat(1, 4);
-        List<Sent> sent = node.receive(1, new Resigned(4, new Heir(N2, boot, 5)));
+        List<Sent> sent = node.receive(1, new Resigned(4, new Successor(N2, boot, 5)));
         assertThat(sent.contains(new Sent(2, new VoteGranted(boot, 5)))).isEqualTo(votes);
-        assertThat(receivers(sent, PreCheck.class).isEmpty()).isEqualTo(votes);
+        assertThat(receivers(sent, PreVote.class).isEmpty()).isEqualTo(votes);
         assertThat(node.kernel.leader()).isNull();
     }
 
@@ -231,15 +231,14 @@ class CampaignTest {
 
     @Test
     void onlyVoterLeadsAsSoonAsItsVoteIsDurable() {
-        node.start(admitted().with(new Configuration(1, 1, voters("3"))));
+        node.start(admitted().with(new MemberList(1, 1, voters("3"))));
         assertThat(node.isLeader()).isTrue();
     }
 
     @Test
     void newMembersRestartTheCampaign() {
         long term = node.campaign(1);
-        assertThat(receivers(
-                        node.receive(1, new NewMembers(new Configuration(1, 1, voters("1 3")), 3)), PreCheck.class))
+        assertThat(receivers(node.receive(1, new NewMembers(new MemberList(1, 1, voters("1 3")), 3)), PreVote.class))
                 .containsExactly(1);
         assertThat(node.receive(1, new VoteGranted(1, term))).isEmpty();
     }
@@ -342,9 +341,9 @@ class CampaignTest {
         node.lead();
         node.effects.pass(500);
         node.fire(Leader.LEAD_END);
-        List<Configuration.Member> members = new ArrayList<>(voters(votersMeanwhile));
-        members.set(0, new Configuration.Member(N1, Roster.Role.VOTER, 0, "host1", listedDisk));
-        node.receive(2, new NewMembers(new Configuration(2, 1, members), 3));
+        List<MemberList.Member> members = new ArrayList<>(voters(votersMeanwhile));
+        members.set(0, new MemberList.Member(N1, Roster.Role.VOTER, 0, "host1", listedDisk));
+        node.receive(2, new NewMembers(new MemberList(2, 1, members), 3));
 
         node.receive(1, 11, 2, new Greeting(null, 0, 0, 3, true, false));
 
@@ -358,7 +357,7 @@ class CampaignTest {
         node.lead();
         node.effects.pass(500);
         node.fire(Leader.LEAD_END);
-        node.receive(2, new NewMembers(new Configuration(2, 1, voters("1 2")), 3));
+        node.receive(2, new NewMembers(new MemberList(2, 1, voters("1 2")), 3));
 
         node.receive(1, 1, 2, new Greeting(null, 0, 0, 3, false, false));
 
@@ -367,17 +366,17 @@ class CampaignTest {
 
     @Test
     void listThatUndoesAChangeBringsNoLostDiskBack() {
-        Configuration complete = new Configuration(1, 0, voters("1 2 3"));
+        MemberList complete = new MemberList(1, 0, voters("1 2 3"));
         node.receive(2, new NewMembers(complete, 3));
         node.effects.pass(500);
         node.receive(1, 11, 1, new ReplaceRequest());
-        List<Configuration.Member> unfinished = new ArrayList<>(voters("1 3"));
-        unfinished.set(0, new Configuration.Member(N1, Roster.Role.VOTER, 0, "host1", 11));
+        List<MemberList.Member> unfinished = new ArrayList<>(voters("1 3"));
+        unfinished.set(0, new MemberList.Member(N1, Roster.Role.VOTER, 0, "host1", 11));
         node.receive(2, new NewMembers(complete.createNextVersion(1, unfinished, List.of()), 3));
 
         node.receive(2, new NewMembers(complete.withTerm(2), 3));
 
-        assertThat(node.kernel.configuration().id()).isEqualTo(new Configuration.Id(2, 0));
+        assertThat(node.kernel.memberList().id()).isEqualTo(new MemberList.Id(2, 0));
         assertThat(node.kernel.termRecord().listPeerDisks(N1::equals)).containsExactly(11L);
     }
 

@@ -1,6 +1,5 @@
 package dev.regente.election.confirmation;
 
-import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
@@ -10,12 +9,13 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.nomination.BullyNominator;
+import dev.regente.election.nomination.RingNominator;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
-import dev.regente.election.ring.RingNominator;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -9,12 +9,11 @@ import static dev.regente.election.confirmation.ScriptedKernel.receivers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.protocol.Configuration;
+import dev.regente.election.nomination.BullyNominator;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
@@ -26,13 +25,14 @@ import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatNack;
 import dev.regente.election.protocol.ElectionMessage.HopAck;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.Release;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
 import dev.regente.election.protocol.ElectionNotice.LeaderChanged;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.protocol.RoundTimes;
@@ -78,7 +78,7 @@ class FollowerTest {
         node.start(admitted());
         node.heartbeat(1, 4);
         node.fire(Follower.LEADER_SILENT);
-        node.receive(2, new PreCheckAnswer(1, 1, false, NodeId.of(leader), term, 0, term));
+        node.receive(2, new PreVoteAnswer(1, 1, false, NodeId.of(leader), term, 0, term));
         node.fire("PRECHECK");
         assertThat(node.notices).isEqualTo(isReported ? List.of(new LeaderChanged(N1, 4, true, "hearsay")) : List.of());
         assertThat(node.kernel.leader()).isEqualTo(isReported ? N1 : null);
@@ -93,8 +93,8 @@ class FollowerTest {
         greetWithoutLeader(1);
         node.ask(new ElectionAsk.Participate(Roster.of(4).members(), "", true));
         greetWithoutLeader(2);
-        assertThat(receivers(greetWithoutLeader(4), PreCheck.class)).isEmpty();
-        assertThat(receivers(greetWithoutLeader(1), PreCheck.class)).containsExactly(1, 2, 4);
+        assertThat(receivers(greetWithoutLeader(4), PreVote.class)).isEmpty();
+        assertThat(receivers(greetWithoutLeader(1), PreVote.class)).containsExactly(1, 2, 4);
     }
 
     @ParameterizedTest
@@ -104,15 +104,14 @@ class FollowerTest {
                 isNew ? TermRecord.createEmpty(N3, 3) : admitted(),
                 new ElectionAsk.Participate(Roster.of(3).members(), isNew ? "" : "held", true));
         node.fire(Follower.START_GRACE);
-        assertThat(node.receive(1, new PreCheck(5, null)))
-                .containsExactly(new Sent(1, new PreCheckAnswer(1, 5, false, null, 0, 0, 0)));
+        assertThat(node.receive(1, new PreVote(5, null)))
+                .containsExactly(new Sent(1, new PreVoteAnswer(1, 5, false, null, 0, 0, 0)));
         assertThat(node.reasons).containsExactly("pre-check-no");
         List<Sent> sent = isNew
                 ? node.receive(2, new Greeting(null, 0, 0, 3, true, false))
                 : node.ask(new ElectionAsk.Participate(Roster.of(3).members(), "", true));
         assertThat(sent)
-                .contains(
-                        new Sent(1, new PreCheckAnswer(1, 5, true, null, 0, 0, 0)), new Sent(2, new PreCheck(1, null)));
+                .contains(new Sent(1, new PreVoteAnswer(1, 5, true, null, 0, 0, 0)), new Sent(2, new PreVote(1, null)));
     }
 
     @Test
@@ -120,7 +119,7 @@ class FollowerTest {
         node.start(admitted(), new ElectionAsk.Participate(Roster.of(3).members(), "held", true));
         greetWithoutLeader(1);
         greetWithoutLeader(2);
-        assertThat(receivers(node.ask(new ElectionAsk.Participate(Roster.of(3).members(), "", true)), PreCheck.class))
+        assertThat(receivers(node.ask(new ElectionAsk.Participate(Roster.of(3).members(), "", true)), PreVote.class))
                 .containsExactly(1, 2);
     }
 
@@ -128,14 +127,14 @@ class FollowerTest {
     void onlyRealPreVotesGetAYesAndOnlyOnce() {
         node.start(admitted());
         node.heartbeat(1, 1);
-        node.receive(2, new PreCheck(5, null));
-        node.receive(2, new PreCheck(-1, null));
+        node.receive(2, new PreVote(5, null));
+        node.receive(2, new PreVote(-1, null));
         assertThat(node.fire(Follower.LEADER_SILENT))
-                .contains(new Sent(2, new PreCheckAnswer(1, 5, true, null, 0, 0, 1)));
-        assertThat(node.receive(2, new PreCheck(-2, null)))
-                .containsExactly(new Sent(2, new PreCheckAnswer(1, -2, false, null, 0, 0, 1)));
+                .contains(new Sent(2, new PreVoteAnswer(1, 5, true, null, 0, 0, 1)));
+        assertThat(node.receive(2, new PreVote(-2, null)))
+                .containsExactly(new Sent(2, new PreVoteAnswer(1, -2, false, null, 0, 0, 1)));
         node.receive(1, new Heartbeat(1, 0, false, null));
-        assertThat(receivers(node.fire(Follower.LEADER_SILENT), PreCheckAnswer.class))
+        assertThat(receivers(node.fire(Follower.LEADER_SILENT), PreVoteAnswer.class))
                 .isEmpty();
     }
 
@@ -143,11 +142,11 @@ class FollowerTest {
     void releaseThatACandidatePassesOnEndsTheBarrierButStartsNoElection() {
         node.start(admitted());
         node.heartbeat(1, 4);
-        assertThat(node.receive(2, new PreCheck(5, new Release(N1, 4))))
-                .containsExactly(new Sent(2, new PreCheckAnswer(1, 5, true, null, 0, 0, 4)));
-        assertThat(node.fire(Follower.LEADER_SILENT)).contains(new Sent(2, new PreCheck(1, new Release(N1, 4))));
+        assertThat(node.receive(2, new PreVote(5, new Release(N1, 4))))
+                .containsExactly(new Sent(2, new PreVoteAnswer(1, 5, true, null, 0, 0, 4)));
+        assertThat(node.fire(Follower.LEADER_SILENT)).contains(new Sent(2, new PreVote(1, new Release(N1, 4))));
         node.heartbeat(2, 5);
-        assertThat(node.fire(Follower.LEADER_SILENT)).contains(new Sent(1, new PreCheck(2, null)));
+        assertThat(node.fire(Follower.LEADER_SILENT)).contains(new Sent(1, new PreVote(2, null)));
     }
 
     @Test
@@ -190,7 +189,7 @@ class FollowerTest {
                 new Heartbeat(8, 0, true, null),
                 new Vote(8, null),
                 new VoteRefused(1, 1, 8, null, 0),
-                new PreCheckAnswer(1, 9, false, null, 0, 0, 8));
+                new PreVoteAnswer(1, 9, false, null, 0, 0, 8));
     }
 
     /** The quarantine keeps the node from voting in that term. */
@@ -212,9 +211,9 @@ class FollowerTest {
         assertThat(node.fire(Follower.LEADER_SILENT)).isEmpty();
         assertThat(node.kernel.explainState(0).toString()).contains("better nodes");
         long turn = node.effects.timers().get(Stagger.TURN);
-        node.receive(4, new PreCheck(1, null));
+        node.receive(4, new PreVote(1, null));
         assertThat(node.effects.timers().get(Stagger.TURN)).isGreaterThan(turn);
-        assertThat(receivers(node.fire(Stagger.TURN), PreCheck.class)).containsExactly(1, 2, 4, 5);
+        assertThat(receivers(node.fire(Stagger.TURN), PreVote.class)).containsExactly(1, 2, 4, 5);
         node.heartbeat(5, 1);
         node.fire(Follower.LEADER_SILENT);
         node.receive(4, new Heartbeat(2, 0, false, null));
@@ -234,9 +233,9 @@ class FollowerTest {
                     });
         };
         node.start(admitted());
-        node.receive(1, new PreCheck(-1, null));
+        node.receive(1, new PreVote(-1, null));
         node.receive(1, new Vote(1, null));
-        node.receive(1, new PreCheck(0, null));
+        node.receive(1, new PreVote(0, null));
         node.on(new Event.LinkDown<>(N2));
         node.receive(2, 22, 1, new ReplaceRequest());
         assertThat(calls)
@@ -244,10 +243,10 @@ class FollowerTest {
                 .containsExactly("onVoteRequest", "onPreVote", "onLinkDown", "onDiskReplaced");
 
         calls.clear();
-        Configuration.Member addedAgain = new Configuration.Member(N2, Roster.Role.VOTER, 0, "host2", 222);
-        List<Configuration.Member> members = new ArrayList<>(ScriptedKernel.voters("1 3"));
+        MemberList.Member addedAgain = new MemberList.Member(N2, Roster.Role.VOTER, 0, "host2", 222);
+        List<MemberList.Member> members = new ArrayList<>(ScriptedKernel.voters("1 3"));
         members.add(addedAgain);
-        node.receive(1, new NewMembers(new Configuration(1, 1, members), 3));
+        node.receive(1, new NewMembers(new MemberList(1, 1, members), 3));
         assertThat(calls).as("a disk that a list names").contains("onDiskReplaced");
     }
 

@@ -18,11 +18,11 @@ import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatNack;
-import dev.regente.election.protocol.ElectionMessage.Heir;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
+import dev.regente.election.protocol.ElectionMessage.Successor;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
@@ -110,9 +110,9 @@ class LeadershipTest {
     @Test
     void endOfTheLeaseEndsTheRenewalAndAnswersWaitingCandidates() {
         renew();
-        node.receive(2, new PreCheck(5, null));
+        node.receive(2, new PreVote(5, null));
         node.effects.pass(500);
-        assertThat(receivers(node.fire(Leader.LEAD_END), PreCheckAnswer.class)).containsExactly(2);
+        assertThat(receivers(node.fire(Leader.LEAD_END), PreVoteAnswer.class)).containsExactly(2);
         assertThat(node.effects.timers()).containsOnlyKeys(Follower.LEADER_SILENT);
         assertThat(node.notices).contains(new LeaderChanged(null, 0, false, "quorum-lost"));
     }
@@ -147,13 +147,13 @@ class LeadershipTest {
     @Test
     void leaderWhoseBarrierHasEndedFollowsALeaderOfAHigherTerm() {
         node.lead();
-        node.receive(2, new PreCheck(5, null));
+        node.receive(2, new PreVote(5, null));
         node.effects.pass(500);
-        assertThat(receivers(node.heartbeat(1, 2), PreCheckAnswer.class)).isEmpty();
+        assertThat(receivers(node.heartbeat(1, 2), PreVoteAnswer.class)).isEmpty();
         assertThat(node.notices)
                 .containsSubsequence(new Revoked(1, Reason.SUPERSEDED), new LeaderChanged(N1, 2, false, "heard"));
         assertThat(node.effects.timers()).containsOnlyKeys(Follower.LEADER_SILENT, RoleChanges.STABLE);
-        assertThat(receivers(node.fire(Follower.LEADER_SILENT), PreCheckAnswer.class))
+        assertThat(receivers(node.fire(Follower.LEADER_SILENT), PreVoteAnswer.class))
                 .isEmpty();
     }
 
@@ -233,7 +233,7 @@ class LeadershipTest {
         assertThat(node.kernel.whyIneligible()).isEqualTo("stepped-down");
         assertThat(node.fire(Follower.LEADER_SILENT)).isEmpty();
         assertThat(node.reasons).containsExactly("cannot-stand");
-        assertThat(receivers(node.fire("STAND-AGAIN"), PreCheck.class)).containsExactly(1, 2);
+        assertThat(receivers(node.fire("STAND-AGAIN"), PreVote.class)).containsExactly(1, 2);
     }
 
     @ParameterizedTest
@@ -257,7 +257,7 @@ class LeadershipTest {
             assertThat(sent)
                     .containsExactly(
                             new Sent(1, new HandOff(1, 2)),
-                            new Sent(2, new Resigned(1, new Heir(N1, 1, 2))),
+                            new Sent(2, new Resigned(1, new Successor(N1, 1, 2))),
                             new Sent(1, new VoteGranted(1, 2)));
             assertThat(node.notices).contains(new HandOffEnded(N1, true, "handed-off"));
             assertThat(node.effects.timers()).containsOnlyKeys(Follower.LEADER_SILENT);

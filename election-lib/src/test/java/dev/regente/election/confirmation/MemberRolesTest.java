@@ -13,12 +13,12 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Roster.Member;
 import dev.regente.election.kernel.Roster.Role;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.HandOffDeclined;
 import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
@@ -42,14 +42,14 @@ class MemberRolesTest {
     }
 
     /** Stores a list in which nodes 2 and 3 have this role and priority. */
-    private Configuration store(Role role, int priority) {
-        Configuration list = new Configuration(
+    private MemberList store(Role role, int priority) {
+        MemberList list = new MemberList(
                 1,
                 0,
                 List.of(
                         voters("1").get(0),
-                        new Configuration.Member(N2, role, priority, "host2", 2),
-                        new Configuration.Member(N3, role, priority, "host3", 3)));
+                        new MemberList.Member(N2, role, priority, "host2", 2),
+                        new MemberList.Member(N3, role, priority, "host3", 3)));
         node.receive(1, new NewMembers(list, 3));
         return list;
     }
@@ -70,13 +70,13 @@ class MemberRolesTest {
         Member[] expected = {new Member(N2, role, priority), new Member(N3, role, priority)};
         start(own, ownPriority);
         learn(N2, own, ownPriority);
-        Configuration list = store(listed, listedPriority);
+        MemberList list = store(listed, listedPriority);
         assertThat(node.kernel.roster().members()).contains(expected);
 
         node.start(node.kernel.termRecord());
         learn(N2, own, ownPriority);
         assertThat(node.kernel.roster().members()).contains(expected);
-        assertThat(node.kernel.configuration()).isEqualTo(list);
+        assertThat(node.kernel.memberList()).isEqualTo(list);
     }
 
     @Test

@@ -2,11 +2,11 @@ package dev.regente.election.confirmation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.nomination.BullyNominator;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.RecordedEffects;
 import dev.regente.election.protocol.RoundTimes;

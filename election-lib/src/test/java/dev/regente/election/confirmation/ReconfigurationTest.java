@@ -13,19 +13,18 @@ import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
-import dev.regente.election.protocol.ElectionMessage.Heir;
 import dev.regente.election.protocol.ElectionMessage.Marked;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
+import dev.regente.election.protocol.ElectionMessage.Successor;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
@@ -35,6 +34,7 @@ import dev.regente.election.protocol.ElectionNotice.MembersChanged;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.ElectionNotice.Revoked;
 import dev.regente.election.protocol.History;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.protocol.Rule;
 import java.util.ArrayList;
@@ -49,12 +49,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReconfigurationTest {
     private final ScriptedKernel node = new ScriptedKernel();
 
-    private static Configuration members(long term, long version, String voters) {
-        return new Configuration(term, version, voters(voters));
+    private static MemberList members(long term, long version, String voters) {
+        return new MemberList(term, version, voters(voters));
     }
 
     /** Returns the reason for the refusal; empty if the change has begun. */
-    private String change(List<Configuration.Member> members) {
+    private String change(List<MemberList.Member> members) {
         node.ask(new ElectionAsk.ChangeMembers(members));
         return ((ChangeEnded) node.notices.get(node.notices.size() - 1)).refused();
     }
@@ -85,13 +85,13 @@ class ReconfigurationTest {
     void leaderChangesOneOtherVoterAtATime(String voters, String refusal) {
         leadWithStoredMembers();
         assertThat(change(voters(voters))).isEqualTo(refusal);
-        assertThat(node.kernel.configuration().members()).isEqualTo(voters(refusal.isEmpty() ? voters : "1 2 3"));
+        assertThat(node.kernel.memberList().members()).isEqualTo(voters(refusal.isEmpty() ? voters : "1 2 3"));
     }
 
     private boolean hasAnnounced(String voters) {
         return node.notices.stream()
                 .anyMatch(notice -> notice instanceof MembersChanged it
-                        && it.configuration().members().equals(voters(voters)));
+                        && it.memberList().members().equals(voters(voters)));
     }
 
     /** Leads in term 2 with the support of all these voters, and then begins a change. */
@@ -100,7 +100,7 @@ class ReconfigurationTest {
         if (protectsWrites) {
             node.ask(new ElectionAsk.ProtectWrites());
         }
-        int[] others = node.kernel.configuration().voters().stream()
+        int[] others = node.kernel.memberList().voters().stream()
                 .mapToInt(NodeId::number)
                 .filter(id -> id != 3)
                 .toArray();
@@ -133,7 +133,7 @@ class ReconfigurationTest {
     void leaderThatWinsAgainAnnouncesItsUnfinishedChange() {
         beginChange("1 3", "1 2 3", true);
         node.ask(new ElectionAsk.TermFloor(5));
-        node.receive(1, new Marked(new Configuration.Id(2, 0), new VoteGranted(node.boot(), 6)));
+        node.receive(1, new Marked(new MemberList.Id(2, 0), new VoteGranted(node.boot(), 6)));
         assertThat(hasAnnounced("1 2 3")).isFalse();
         node.receive(1, new VoteGranted(node.boot(), 6));
         assertThat(hasAnnounced("1 2 3")).isTrue();
@@ -148,7 +148,7 @@ class ReconfigurationTest {
         }
         VoteGranted vote = new VoteGranted(node.boot(), node.campaign(1));
 
-        List<Sent> sent = node.receive(1, new Marked(new Configuration.Id(1, version), vote));
+        List<Sent> sent = node.receive(1, new Marked(new MemberList.Id(1, version), vote));
         assertThat(receivers(sent, Heartbeat.class).isEmpty()).isEqualTo(!counts);
         if (!counts) {
             assertThat(receivers(node.fire(Candidate.VOTE_AGAIN), Vote.class)).contains(1);
@@ -166,9 +166,9 @@ class ReconfigurationTest {
         assertThat(receivers(node.on(new Event.Durable<>(node.effects.lastTicket())), NewMembers.class))
                 .containsExactly(1, 2, 4);
         assertThat(node.ask(new ElectionAsk.TellMembers(N1)))
-                .containsExactly(new Sent(1, new NewMembers(node.kernel.configuration(), 1)));
+                .containsExactly(new Sent(1, new NewMembers(node.kernel.memberList(), 1)));
 
-        node.receive(1, new Marked(new Configuration.Id(2, 0), new HeartbeatAck(1, 2, node.effects.now(), true)));
+        node.receive(1, new Marked(new MemberList.Id(2, 0), new HeartbeatAck(1, 2, node.effects.now(), true)));
         node.acknowledge(2, 1);
         node.acknowledge(4, 2);
         assertThat(change(voters("1 2 3"))).isEqualTo("not-stored-by [n1, n2]");
@@ -187,8 +187,8 @@ class ReconfigurationTest {
         leadWithStoredMembers();
         assertThat(change(voters("2 3"))).isEmpty();
         node.acknowledge(2, 2);
-        List<Configuration.Member> addedAgain = new ArrayList<>(voters("2 3"));
-        addedAgain.add(new Configuration.Member(N1, Roster.Role.VOTER, 0, "host1", disk));
+        List<MemberList.Member> addedAgain = new ArrayList<>(voters("2 3"));
+        addedAgain.add(new MemberList.Member(N1, Roster.Role.VOTER, 0, "host1", disk));
 
         assertThat(change(addedAgain)).isEmpty();
 
@@ -198,19 +198,19 @@ class ReconfigurationTest {
     @Test
     void newVoterIsAddedWithTheDiskThatTheLeaderHasHeard() {
         leadWithStoredMembers();
-        List<Configuration.Member> next = new ArrayList<>(voters("1 2 3"));
-        next.add(new Configuration.Member(NodeId.of(4), Roster.Role.VOTER, 0, "host4", 0));
+        List<MemberList.Member> next = new ArrayList<>(voters("1 2 3"));
+        next.add(new MemberList.Member(NodeId.of(4), Roster.Role.VOTER, 0, "host4", 0));
         assertThat(change(next)).isEqualTo("not-heard n4");
 
-        List<Configuration.Member> withObserver = new ArrayList<>(voters("1 2 3"));
-        withObserver.add(new Configuration.Member(NodeId.of(4), Roster.Role.OBSERVER, 0, "host4", 0));
+        List<MemberList.Member> withObserver = new ArrayList<>(voters("1 2 3"));
+        withObserver.add(new MemberList.Member(NodeId.of(4), Roster.Role.OBSERVER, 0, "host4", 0));
         assertThat(change(withObserver)).isEmpty();
         node.acknowledge(1, 2);
         node.receive(4, new Greeting(null, 0, 0, 0, true, false));
         assertThat(node.kernel.findKnownDiskIdentity(NodeId.of(4))).isEqualTo(4);
         assertThat(node.kernel.findAcceptedDiskIdentity(NodeId.of(4))).isZero();
         assertThat(change(next)).isEmpty();
-        assertThat(node.kernel.configuration().members()).isEqualTo(voters("1 2 3 4"));
+        assertThat(node.kernel.memberList().members()).isEqualTo(voters("1 2 3 4"));
         assertThat(node.kernel.findAcceptedDiskIdentity(NodeId.of(4))).isEqualTo(4);
     }
 
@@ -218,15 +218,15 @@ class ReconfigurationTest {
     void winnerStampsTheMembersWithItsTermAndAdoptsNoOthers() {
         leadWithStoredMembers();
         node.receive(1, new NewMembers(members(3, 1, "1 2"), 3));
-        assertThat(node.kernel.configuration()).isEqualTo(members(2, 0, "1 2 3"));
+        assertThat(node.kernel.memberList()).isEqualTo(members(2, 0, "1 2 3"));
     }
 
     @Test
     void followerAsksForNewerMembersAndKeepsThemOverARestart() {
         node.start(admitted());
-        Configuration newer = members(1, 1, "1 2 3 4");
+        MemberList newer = members(1, 1, "1 2 3 4");
         node.on(new Event.LinkUp<>(NodeId.of(4)));
-        assertThat(receivers(node.receive(1, new Marked(newer.id(), new PreCheck(1, null))), Greeting.class))
+        assertThat(receivers(node.receive(1, new Marked(newer.id(), new PreVote(1, null))), Greeting.class))
                 .containsExactly(1);
         assertThat(receivers(node.receive(1, new NewMembers(newer, 3)), Greeting.class))
                 .containsExactly(4);
@@ -248,13 +248,13 @@ class ReconfigurationTest {
 
     @Test
     void candidateWithOlderMembersGetsThemInsteadOfSupport() {
-        Configuration own = members(1, 1, "1 2 3");
+        MemberList own = members(1, 1, "1 2 3");
         node.start(admitted().with(own));
         node.fire(Follower.START_GRACE);
         Sent news = new Sent(1, new NewMembers(own, 1));
-        assertThat(node.receive(1, new Marked(new Configuration.Id(1, 0), new PreCheck(5, null))))
-                .containsExactly(news, new Sent(1, new PreCheckAnswer(1, 5, false, null, 0, 0, 0)));
-        assertThat(node.receive(1, new Marked(new Configuration.Id(1, 0), new Vote(2, null))))
+        assertThat(node.receive(1, new Marked(new MemberList.Id(1, 0), new PreVote(5, null))))
+                .containsExactly(news, new Sent(1, new PreVoteAnswer(1, 5, false, null, 0, 0, 0)));
+        assertThat(node.receive(1, new Marked(new MemberList.Id(1, 0), new Vote(2, null))))
                 .containsExactly(news, new Sent(1, new VoteRefused(1, 2, 0, null, 0)));
         assertThat(node.votes(2)).isTrue();
     }
@@ -270,9 +270,9 @@ class ReconfigurationTest {
     @Test
     void voterThatCameBackWithAnotherDiskIsKnownByIt() {
         node.start(admitted().with(members(1, 1, "1 2 3")));
-        List<Configuration.Member> next = new ArrayList<>(voters("1 3"));
-        next.add(new Configuration.Member(N2, Roster.Role.VOTER, 0, "host2", 22));
-        node.receive(1, new NewMembers(new Configuration(1, 3, next), 3));
+        List<MemberList.Member> next = new ArrayList<>(voters("1 3"));
+        next.add(new MemberList.Member(N2, Roster.Role.VOTER, 0, "host2", 22));
+        node.receive(1, new NewMembers(new MemberList(1, 3, next), 3));
         assertThat(node.kernel.findAcceptedDiskIdentity(N2)).isEqualTo(22);
     }
 
@@ -281,7 +281,7 @@ class ReconfigurationTest {
     @CsvSource({"6, 2, false", "6, 1, true", "5, 1, false", "4, 4, false", "4, 5, true", "5, 5, false"})
     void peerIsIgnoredIfALaterTermHasLostChanges(long term, long version, boolean isIgnored) {
         node.start(admitted().with(members(5, 3, "1 2 3")));
-        node.receive(1, new Marked(new Configuration.Id(term, version), new Heartbeat(term, 0, true, null)));
+        node.receive(1, new Marked(new MemberList.Id(term, version), new Heartbeat(term, 0, true, null)));
         assertThat(node.kernel.ignores(N1)).isEqualTo(isIgnored);
         assertThat(node.kernel.leader()).isEqualTo(isIgnored ? null : N1);
         assertThat(node.kernel.isStale()).isFalse();
@@ -291,7 +291,7 @@ class ReconfigurationTest {
 
     @Test
     void leaderOnEmptyDisksIsToldTheMembersUntilItHasThem() {
-        Configuration own = members(5, 3, "1 2 3");
+        MemberList own = members(5, 3, "1 2 3");
         node.start(admitted().with(own));
         Sent news = new Sent(1, new NewMembers(own, 1));
         assertThat(node.receive(1, 1, 1, new Greeting(N1, 6, 6, 0, false, false)))
@@ -305,7 +305,7 @@ class ReconfigurationTest {
     @Test
     void nodeThatHasLostChangesStopsForGoodOnceTheOtherSideHasALeader() {
         leadWithStoredMembers();
-        Configuration real = members(1, 4, "1 2 4");
+        MemberList real = members(1, 4, "1 2 4");
         node.receive(2, new NewMembers(real, 3));
         node.receive(2, new Marked(real.id(), new Greeting(null, 0, 1, 3, false, false)));
         assertThat(node.isLeader()).isTrue();
@@ -337,15 +337,15 @@ class ReconfigurationTest {
     @ParameterizedTest
     @CsvSource({"3, true", "1, false"})
     void forkIsBlamedOnTheNodeThatMadeBothChanges(String soleVoter, boolean isStale) {
-        Configuration common = members(1, 1, soleVoter);
-        Configuration own = common.createNextVersion(2, voters("1 3"), List.of());
+        MemberList common = members(1, 1, soleVoter);
+        MemberList own = common.createNextVersion(2, voters("1 3"), List.of());
         node.start(admitted().with(own));
         Body news = new NewMembers(common.createNextVersion(1, voters(soleVoter + " 2"), List.of()), 3);
         assertThat(receivers(node.receive(2, news), NewMembers.class)).hasSize(isStale ? 0 : 1);
         assertThat(node.receive(2, news)).isEmpty();
         assertThat(node.kernel.ignores(N2)).isTrue();
         assertThat(node.kernel.isStale()).isEqualTo(isStale);
-        assertThat(node.kernel.configuration()).isEqualTo(own);
+        assertThat(node.kernel.memberList()).isEqualTo(own);
     }
 
     @ParameterizedTest
@@ -353,7 +353,7 @@ class ReconfigurationTest {
     void membersAreAdoptedOnlyIfBothKnowEachOthersDisk(long theirDisk, long knownDisk, boolean adopts) {
         node.start(admitted());
         node.receive(1, theirDisk, 1, new NewMembers(members(1, 0, "1 2 3"), knownDisk));
-        assertThat(node.kernel.configuration() != null).isEqualTo(adopts);
+        assertThat(node.kernel.memberList() != null).isEqualTo(adopts);
     }
 
     @Test
@@ -370,16 +370,17 @@ class ReconfigurationTest {
         node.start(admitted().with(members(1, 1, "1 2 3")));
         node.receive(2, new Greeting(N1, 1, 1, 3, false, false));
         node.heartbeat(1, 1);
-        List<Sent> sent = node.receive(1, new Marked(new Configuration.Id(1, 0), new Resigned(1, new Heir(N2, 1, 2))));
+        List<Sent> sent =
+                node.receive(1, new Marked(new MemberList.Id(1, 0), new Resigned(1, new Successor(N2, 1, 2))));
         assertThat(receivers(sent, VoteGranted.class)).isEmpty();
-        assertThat(receivers(sent, PreCheck.class)).containsExactly(1, 2);
+        assertThat(receivers(sent, PreVote.class)).containsExactly(1, 2);
     }
 
     @Test
     void followerWithOlderMembersStillCountsAndIsSentTheNewOnes() {
         leadWithStoredMembers();
-        List<Sent> sent = node.receive(
-                2, new Marked(new Configuration.Id(1, 0), new HeartbeatAck(1, 2, node.effects.now(), true)));
+        List<Sent> sent =
+                node.receive(2, new Marked(new MemberList.Id(1, 0), new HeartbeatAck(1, 2, node.effects.now(), true)));
         assertThat(receivers(sent, NewMembers.class)).containsExactly(2);
         assertThat(node.kernel.isAcknowledgedBy(N2, node.effects.now())).isTrue();
     }
@@ -395,22 +396,22 @@ class ReconfigurationTest {
     @ParameterizedTest
     @CsvSource({"2, 1 2 3, true", "3, 1 2 3, false", "2, 1 3, false"})
     void historyIsKeptIfOnlyTheTermIsNew(long version, String voters, boolean isKept) {
-        Configuration own = members(1, 1, "1 2 3 4").createNextVersion(1, voters("1 2 3"), List.of());
+        MemberList own = members(1, 1, "1 2 3 4").createNextVersion(1, voters("1 2 3"), List.of());
         node.start(admitted().with(own));
         node.receive(1, new NewMembers(members(2, version, voters), 3));
         assertThat(node.reasons).contains("members");
-        assertThat(node.kernel.configuration())
+        assertThat(node.kernel.memberList())
                 .isEqualTo(members(2, version, voters).with(isKept ? own.history() : History.NONE));
     }
 
     @Test
     void changeNamesThePresentDiskOfEachVoterAndIsCheckedFirst() {
         leadWithStoredMembers();
-        node.receive(2, 22, 1, new Marked(node.kernel.configuration().id(), new ReplaceRequest()));
+        node.receive(2, 22, 1, new Marked(node.kernel.memberList().id(), new ReplaceRequest()));
         assertThat(change(voters("1 1 3"))).isNotEmpty();
         assertThat(change(voters("1 2 3"))).isEmpty();
-        assertThat(node.kernel.configuration().members())
-                .extracting(Configuration.Member::identity)
+        assertThat(node.kernel.memberList().members())
+                .extracting(MemberList.Member::identity)
                 .containsExactly(1L, 22L, 3L);
     }
 
@@ -425,14 +426,14 @@ class ReconfigurationTest {
     @Test
     void onlyVoterGoesOnIfAPeerKnowsTheSameChange() {
         node.start(admitted().with(members(1, 1, "3")));
-        node.receive(1, new NewMembers(node.kernel.configuration(), 3));
+        node.receive(1, new NewMembers(node.kernel.memberList(), 3));
         assertThat(node.isLeader()).isTrue();
     }
 
     @Test
     void conflictIsExplainedOnceForEachConnectionAndStalenessAtEachStart() {
         node.start(admitted().with(members(5, 3, "1 2 3")));
-        Body behind = new Marked(new Configuration.Id(6, 1), new Vote(7, null));
+        Body behind = new Marked(new MemberList.Id(6, 1), new Vote(7, null));
         node.receive(1, behind);
         assertThat(node.reasons).containsExactly(Explanation.OTHER_HISTORY);
         node.receive(1, behind);
@@ -440,7 +441,7 @@ class ReconfigurationTest {
         node.on(new Event.LinkUp<>(N1));
         assertThat(node.kernel.ignores(N1)).isFalse();
         node.heartbeat(1, 5);
-        Configuration real = members(4, 5, "1 2 4");
+        MemberList real = members(4, 5, "1 2 4");
         node.receive(2, new NewMembers(real, 3));
         node.receive(2, new Marked(real.id(), new Greeting(N2, 4, 4, 3, false, false)));
         assertThat(node.reasons).contains(Explanation.STALE_DISK);
@@ -455,9 +456,9 @@ class ReconfigurationTest {
         node.start(admitted().with(members(1, 0, "1 2 3")));
         node.receive(1, new Greeting(null, 0, 0, 33, false, false));
         node.receive(1, new NewMembers(members(1, 1, "1 3"), 0));
-        assertThat(node.kernel.configuration().version()).isZero();
+        assertThat(node.kernel.memberList().version()).isZero();
         node.receive(1, new Greeting(null, 0, 0, known, false, false));
         node.receive(1, new NewMembers(members(1, 1, "1 3"), 0));
-        assertThat(node.kernel.configuration().version()).isEqualTo(adopts ? 1 : 0);
+        assertThat(node.kernel.memberList().version()).isEqualTo(adopts ? 1 : 0);
     }
 }

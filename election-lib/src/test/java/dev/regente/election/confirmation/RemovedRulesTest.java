@@ -10,7 +10,6 @@ import static dev.regente.election.confirmation.ScriptedKernel.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Event;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.HandOff;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
@@ -23,6 +22,7 @@ import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.ElectionNotice.Revoked;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.protocol.Rule;
 import java.util.Set;
@@ -138,8 +138,8 @@ class RemovedRulesTest {
     @Test
     void candidateWithOlderMembersGetsAVote() {
         node.removed = Set.of(Rule.NO_VOTE_FOR_OLDER_MEMBERS);
-        node.start(admitted().with(new Configuration(1, 1, voters("1 2 3"))));
-        assertThat(node.receive(1, new Marked(new Configuration.Id(1, 0), new Vote(2, null))))
+        node.start(admitted().with(new MemberList(1, 1, voters("1 2 3"))));
+        assertThat(node.receive(1, new Marked(new MemberList.Id(1, 0), new Vote(2, null))))
                 .contains(new Sent(1, new VoteGranted(1, 2)));
     }
 }

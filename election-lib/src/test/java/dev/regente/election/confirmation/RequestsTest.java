@@ -18,7 +18,7 @@ import dev.regente.election.protocol.ElectionMessage.HandOff;
 import dev.regente.election.protocol.ElectionMessage.HandOffDeclined;
 import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
@@ -63,7 +63,7 @@ class RequestsTest {
         assertThat(node.kernel.findExplainedObstacle(0)).isEqualTo(node.kernel.findObstacle());
         assertThat(node.kernel.whyIneligible()).isNotNull().isEqualTo(node.kernel.findNonVotingReason());
         assertThat(node.votes(2)).isFalse();
-        assertThat(receivers(node.ask(end), PreCheck.class)).containsExactly(1, 2);
+        assertThat(receivers(node.ask(end), PreVote.class)).containsExactly(1, 2);
         assertThat(node.votes(2)).isTrue();
     }
 
@@ -96,7 +96,7 @@ class RequestsTest {
         node.ask(new ElectionAsk.Participate(Roster.of(4).members(), "", true));
         node.receive(1, new VoteGranted(1, term));
         assertThat(node.receive(2, new VoteGranted(1, term))).isEmpty();
-        assertThat(receivers(node.fire(Follower.START_GRACE), PreCheck.class)).containsExactly(1, 2, 4);
+        assertThat(receivers(node.fire(Follower.START_GRACE), PreVote.class)).containsExactly(1, 2, 4);
     }
 
     @Test
@@ -153,7 +153,7 @@ class RequestsTest {
         assertThat(node.kernel.whyIneligible()).isEqualTo("not-eligible: busy");
         assertThat(node.receive(1, new VoteGranted(1, term))).isEmpty();
         assertThat(node.fire(Follower.LEADER_SILENT)).isEmpty();
-        assertThat(receivers(node.ask(new ElectionAsk.Eligible(true, "")), PreCheck.class))
+        assertThat(receivers(node.ask(new ElectionAsk.Eligible(true, "")), PreVote.class))
                 .containsExactly(1, 2);
     }
 

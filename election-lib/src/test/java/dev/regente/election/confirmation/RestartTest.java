@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import org.junit.jupiter.api.Test;
@@ -44,10 +44,10 @@ class RestartTest {
     void answersToAnEarlierProcessDoNotCount() {
         node.start(admitted());
         node.start(node.kernel.termRecord());
-        long round = ((PreCheck) node.fire(Follower.START_GRACE).get(0).body()).round();
-        assertThat(node.receive(1, new PreCheckAnswer(1, round, true, null, 0, 0, 0)))
+        long round = ((PreVote) node.fire(Follower.START_GRACE).get(0).body()).round();
+        assertThat(node.receive(1, new PreVoteAnswer(1, round, true, null, 0, 0, 0)))
                 .isEmpty();
-        assertThat(receivers(node.receive(1, new PreCheckAnswer(2, round, true, null, 0, 0, 0)), Vote.class))
+        assertThat(receivers(node.receive(1, new PreVoteAnswer(2, round, true, null, 0, 0, 0)), Vote.class))
                 .containsExactly(1, 2);
         assertThat(node.receive(1, new VoteGranted(1, 1))).isEmpty();
         assertThat(receivers(node.receive(1, new VoteGranted(2, 1)), Heartbeat.class))

@@ -2,14 +2,12 @@ package dev.regente.election.confirmation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Roster.Role;
-import dev.regente.election.protocol.Configuration;
-import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.nomination.BullyNominator;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
@@ -17,6 +15,8 @@ import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.Marked;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
 import dev.regente.election.protocol.ElectionNotice.MembersChanged;
+import dev.regente.election.protocol.MemberList;
+import dev.regente.election.protocol.MemberList.Member;
 import dev.regente.election.protocol.RecordedEffects;
 import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
@@ -51,16 +51,16 @@ class RestoredNodeTest {
     }
 
     /** @param ofNode4 null if it was removed */
-    private static Configuration laterMembers(Role ofNode4) {
+    private static MemberList laterMembers(Role ofNode4) {
         List<Member> members = new ArrayList<>();
         for (int id = 1; id <= (ofNode4 == null ? 3 : 4); id++) {
             members.add(new Member(NodeId.of(id), id == 4 ? ofNode4 : Role.VOTER, 0, "host:" + id, 0));
         }
-        return new Configuration(7, 3, members);
+        return new MemberList(7, 3, members);
     }
 
     /** What node 4 sends on a new connection. */
-    private static List<Body> greetings(Configuration members, long knownDisk) {
+    private static List<Body> greetings(MemberList members, long knownDisk) {
         return List.of(
                 new Marked(members.id(), new Greeting(null, 0, 7, knownDisk, false, false)),
                 new Marked(members.id(), new NewMembers(members, knownDisk)));

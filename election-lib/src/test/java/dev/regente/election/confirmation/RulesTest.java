@@ -3,11 +3,11 @@ package dev.regente.election.confirmation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.nomination.BullyNominator;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
@@ -15,8 +15,8 @@ import dev.regente.election.protocol.ElectionMessage.HandOff;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatNack;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.Release;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
@@ -89,8 +89,8 @@ class RulesTest {
     /** Nodes 1 and 2 agree to the pre-check, and the write of the own promise ends: this node asks for votes. */
     private void campaign() {
         fire(Follower.START_GRACE);
-        long round = ((PreCheck) effects.sent().get(0).body()).round();
-        receive(1, new PreCheckAnswer(1, round, true, null, 0, 0, 0));
+        long round = ((PreVote) effects.sent().get(0).body()).round();
+        receive(1, new PreVoteAnswer(1, round, true, null, 0, 0, 0));
         writesAreDurable();
     }
 
@@ -147,8 +147,8 @@ class RulesTest {
     @Test
     void r1CandidateAsksForVotesOnceItsOwnPromiseIsDurable() {
         fire(Follower.START_GRACE);
-        long round = ((PreCheck) effects.sent().get(0).body()).round();
-        receive(1, new PreCheckAnswer(1, round, true, null, 0, 0, 4));
+        long round = ((PreVote) effects.sent().get(0).body()).round();
+        receive(1, new PreVoteAnswer(1, round, true, null, 0, 0, 4));
         assertThat(effects.written()).singleElement().satisfies(record -> assertThat(record.num("promisedTerm"))
                 .isEqualTo(5));
         assertThat(effects.sent()).isEmpty();
@@ -351,12 +351,12 @@ class RulesTest {
     }
 
     @Test
-    void r9PreCheckChangesNothingAndNamesTheLeader() {
+    void r9PreVoteChangesNothingAndNamesTheLeader() {
         receive(2, new Heartbeat(4, 11, true, null));
         writesAreDurable();
         clear();
-        receive(1, new PreCheck(9, null));
-        assertThat(effects.sent()).containsExactly(new Sent(1, new PreCheckAnswer(1, 9, false, N2, 4, 500_000_000, 4)));
+        receive(1, new PreVote(9, null));
+        assertThat(effects.sent()).containsExactly(new Sent(1, new PreVoteAnswer(1, 9, false, N2, 4, 500_000_000, 4)));
         assertThat(effects.written()).isEmpty();
     }
 

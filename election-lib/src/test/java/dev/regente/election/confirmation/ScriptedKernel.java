@@ -2,7 +2,6 @@ package dev.regente.election.confirmation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
@@ -10,18 +9,19 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.protocol.Configuration;
+import dev.regente.election.nomination.BullyNominator;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.Marked;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RecordedEffects;
 import dev.regente.election.protocol.RecordedEffects.Sent;
@@ -67,10 +67,10 @@ final class ScriptedKernel {
     }
 
     /** Returns the voters with these numbers, such as "1 2 3". */
-    static List<Configuration.Member> voters(String numbers) {
+    static List<MemberList.Member> voters(String numbers) {
         return Stream.of(numbers.split(" "))
                 .map(Integer::valueOf)
-                .map(id -> new Configuration.Member(NodeId.of(id), Roster.Role.VOTER, 0, "host" + id, id))
+                .map(id -> new MemberList.Member(NodeId.of(id), Roster.Role.VOTER, 0, "host" + id, id))
                 .toList();
     }
 
@@ -133,7 +133,7 @@ final class ScriptedKernel {
 
     /** Delivers a message of a peer that has the same members as this node. */
     List<Sent> receive(int from, Body body) {
-        Configuration members = kernel.configuration();
+        MemberList members = kernel.memberList();
         boolean isMarked = members != null && !(body instanceof NewMembers) && !(body instanceof Marked);
         return receive(from, from, 1, isMarked ? new Marked(members.id(), body) : body);
     }
@@ -156,9 +156,9 @@ final class ScriptedKernel {
 
     /** Ends the wait after the start, lets these peers agree to the pre-vote, and returns the term of the campaign. */
     long campaign(int... agreeing) {
-        long round = ((PreCheck) fire(Follower.START_GRACE).get(0).body()).round();
+        long round = ((PreVote) fire(Follower.START_GRACE).get(0).body()).round();
         for (int peer : agreeing) {
-            receive(peer, new PreCheckAnswer(boot(), round, true, null, 0, 0, 0));
+            receive(peer, new PreVoteAnswer(boot(), round, true, null, 0, 0, 0));
         }
         return kernel.termRecord().promisedTerm();
     }

@@ -7,17 +7,17 @@ import static dev.regente.election.confirmation.ScriptedKernel.receivers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.nomination.RingNominator;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.AckWithLease;
 import dev.regente.election.protocol.ElectionMessage.Alive;
 import dev.regente.election.protocol.ElectionMessage.Election;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.RecordedEffects.Sent;
-import dev.regente.election.ring.RingNominator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,12 +34,12 @@ class SlowPreVoteTest {
             node.algorithm = RingNominator::new;
         }
         node.start(admitted(), first);
-        round = ((PreCheck) node.fire(Follower.START_GRACE).get(0).body()).round();
+        round = ((PreVote) node.fire(Follower.START_GRACE).get(0).body()).round();
     }
 
     private List<Sent> answerAfter(long millis, boolean yes) {
         node.effects.pass(millis);
-        return node.receive(1, new PreCheckAnswer(1, round, yes, yes ? null : N2, yes ? 0 : 4, 0, 0));
+        return node.receive(1, new PreVoteAnswer(1, round, yes, yes ? null : N2, yes ? 0 : 4, 0, 0));
     }
 
     private static boolean campaigns(List<Sent> sent) {
@@ -52,7 +52,7 @@ class SlowPreVoteTest {
         beginPreVote(isRing);
         List<Sent> sent = answerAfter(millis, true);
         assertThat(campaigns(sent)).isEqualTo(counts);
-        assertThat(sent.contains(new Sent(1, new PreCheck(round, null)))).isEqualTo(!counts);
+        assertThat(sent.contains(new Sent(1, new PreVote(round, null)))).isEqualTo(!counts);
         assertThat(node.reasons.contains("answer-too-slow")).isEqualTo(!counts);
     }
 
@@ -63,7 +63,7 @@ class SlowPreVoteTest {
         answerAfter(450, true);
         List<Sent> sent = answerAfter(millis, true);
         assertThat(campaigns(sent)).isEqualTo(counts);
-        assertThat(receivers(sent, PreCheck.class)).isEmpty();
+        assertThat(receivers(sent, PreVote.class)).isEmpty();
     }
 
     @ParameterizedTest
@@ -81,8 +81,8 @@ class SlowPreVoteTest {
         beginPreVote(true, new ElectionAsk.Learn(new Roster.Member(N2, Roster.Role.VOTER, 9)));
         answerAfter(10, hasAgreed);
         node.effects.pass(440);
-        List<Sent> sent = node.receive(2, new PreCheckAnswer(1, round, true, null, 0, 0, 0));
-        assertThat(receivers(sent, PreCheck.class)).isEqualTo(hasAgreed ? List.of() : List.of(2));
+        List<Sent> sent = node.receive(2, new PreVoteAnswer(1, round, true, null, 0, 0, 0));
+        assertThat(receivers(sent, PreVote.class)).isEqualTo(hasAgreed ? List.of() : List.of(2));
     }
 
     @ParameterizedTest
@@ -95,9 +95,9 @@ class SlowPreVoteTest {
         node.effects.pass(350);
         node.receive(1, new AckWithLease(ack, 320 * ScriptedKernel.MILLI, 10_000));
         node.fire(Candidate.DEADLINE);
-        round = ((PreCheck) node.fire(BackOff.RETRY).get(0).body()).round();
+        round = ((PreVote) node.fire(BackOff.RETRY).get(0).body()).round();
         node.effects.pass(300);
-        assertThat(campaigns(node.receive(1, 1, restarts ? 2 : 1, new PreCheckAnswer(1, round, true, null, 0, 0, 1))))
+        assertThat(campaigns(node.receive(1, 1, restarts ? 2 : 1, new PreVoteAnswer(1, round, true, null, 0, 0, 1))))
                 .isEqualTo(restarts);
     }
 

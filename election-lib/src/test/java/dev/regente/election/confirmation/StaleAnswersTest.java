@@ -2,12 +2,12 @@ package dev.regente.election.confirmation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.lease.kernel.LeaseKernel;
+import dev.regente.election.nomination.BullyNominator;
+import dev.regente.election.nomination.RingNominator;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.AckWithLease;
@@ -19,18 +19,17 @@ import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatNack;
 import dev.regente.election.protocol.ElectionMessage.HopAck;
 import dev.regente.election.protocol.ElectionMessage.Nominate;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.ReplaceAccepted;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
+import dev.regente.election.protocol.LeaseRow;
 import dev.regente.election.protocol.NominatingNode;
 import dev.regente.election.protocol.RecordedEffects;
-import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.SafetyLevel;
-import dev.regente.election.ring.RingNominator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,15 +82,13 @@ class StaleAnswersTest {
                         () -> campaignAgain(true),
                         (boot, term) -> new AckWithLease(acknowledge(boot, term), 500 * ScriptedKernel.MILLI, 0)),
                 new Row(() -> campaignAgain(true), (boot, term) -> new HeartbeatNack(boot, term, 0, barred)),
-                new Row(() -> nominate(3), (boot, round) -> new PreCheckAnswer(boot, round, true, null, 0, 0, 0)),
+                new Row(() -> nominate(3), (boot, round) -> new PreVoteAnswer(boot, round, true, null, 0, 0, 0)),
                 new Row(() -> nominate(2), (boot, round) -> new Alive(boot, round, barred)),
                 new Row(() -> nominate(2), (boot, round) -> new Cannot(boot, round, "no-quorum")),
                 new Row(StaleAnswersTest::sendLap, HopAck::new),
                 new Row(StaleAnswersTest::replaceDisk, (boot, disk) -> new ReplaceAccepted(disk, boot, 0, 0)),
                 new Row(() -> campaignAgain(true), (boot, term) -> new ReplaceRefused(boot, ReplaceRefused.RETURNED)),
-                new Row(
-                        StaleAnswersTest::readLeaseStore,
-                        (boot, request) -> new RowAnswer(request, RegisterRow.FIRST)));
+                new Row(StaleAnswersTest::readLeaseStore, (boot, request) -> new RowAnswer(request, LeaseRow.FIRST)));
     }
 
     @ParameterizedTest

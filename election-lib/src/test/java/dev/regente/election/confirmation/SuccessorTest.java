@@ -10,10 +10,10 @@ import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.HandOff;
-import dev.regente.election.protocol.ElectionMessage.Heir;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
+import dev.regente.election.protocol.ElectionMessage.Successor;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionNotice.HandOffEnded;
 import java.util.List;
@@ -35,8 +35,8 @@ class SuccessorTest {
 
     /** Lets the successor stay silent, and elects this node. */
     private void winAfterSilence() {
-        long round = ((PreCheck) node.fire(Follower.LEADER_SILENT).get(0).body()).round();
-        node.receive(1, new PreCheckAnswer(1, round, true, null, 0, 0, 0));
+        long round = ((PreVote) node.fire(Follower.LEADER_SILENT).get(0).body()).round();
+        node.receive(1, new PreVoteAnswer(1, round, true, null, 0, 0, 0));
         node.receive(1, new VoteGranted(1, node.kernel.termRecord().promisedTerm()));
         leadFor(1);
         assertThat(node.isLeader()).isTrue();
@@ -87,7 +87,7 @@ class SuccessorTest {
     @Test
     void followerRemembersTheFailedTransferOfAnotherLeader() {
         node.heartbeat(1, 1);
-        node.receive(1, new Resigned(1, new Heir(N2, 0, 2)));
+        node.receive(1, new Resigned(1, new Successor(N2, 0, 2)));
         winAfterSilence();
         assertThat(transfer(new ElectionAsk.HandOff(null))).containsExactly(1);
     }

@@ -15,8 +15,8 @@ import dev.regente.election.protocol.ElectionMessage.HandOff;
 import dev.regente.election.protocol.ElectionMessage.HandOffDeclined;
 import dev.regente.election.protocol.ElectionMessage.HandOffRequest;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.Resigned;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.LocalNode;
@@ -42,8 +42,8 @@ class TakeoverTest {
     }
 
     private List<Sent> answer(int from, List<Sent> probes) {
-        long round = ((PreCheck) probes.get(probes.size() - 1).body()).round();
-        return node.receive(from, new PreCheckAnswer(1, round, false, N1, 1, 0, 1));
+        long round = ((PreVote) probes.get(probes.size() - 1).body()).round();
+        return node.receive(from, new PreVoteAnswer(1, round, false, N1, 1, 0, 1));
     }
 
     @Test
@@ -80,7 +80,7 @@ class TakeoverTest {
         node.ask(new ElectionAsk.Eligible(false, "busy"));
         assertThat(node.fire(PreferredLeaderTakeover.HOLD_DOWN)).isEmpty();
         node.ask(new ElectionAsk.Eligible(true, ""));
-        assertThat(receivers(node.fire(PreferredLeaderTakeover.HOLD_DOWN), PreCheck.class))
+        assertThat(receivers(node.fire(PreferredLeaderTakeover.HOLD_DOWN), PreVote.class))
                 .containsExactly(1, 2);
     }
 
@@ -180,7 +180,7 @@ class TakeoverTest {
     void nodeAsksOnlyIfItsDiskIsFastEnoughToWin(long writeMillis, boolean asks) {
         followAfterWriteOf(writeMillis);
         assertThat(node.kernel.waitsForFasterDisk(node.effects.now())).isEqualTo(!asks);
-        assertThat(receivers(node.fire(PreferredLeaderTakeover.HOLD_DOWN), PreCheck.class))
+        assertThat(receivers(node.fire(PreferredLeaderTakeover.HOLD_DOWN), PreVote.class))
                 .hasSize(asks ? 2 : 0);
     }
 
@@ -207,16 +207,16 @@ class TakeoverTest {
         endWriteAfter(600);
         node.heartbeat(1, 1);
         endWriteAfter(5);
-        assertThat(receivers(node.fire(PreferredLeaderTakeover.HOLD_DOWN), PreCheck.class))
+        assertThat(receivers(node.fire(PreferredLeaderTakeover.HOLD_DOWN), PreVote.class))
                 .containsExactly(1, 2);
     }
 
     @Test
     void nodeThatMayNotVoteAnswersNoProbe() {
-        assertThat(receivers(node.receive(1, new PreCheck(-1, null)), PreCheckAnswer.class))
+        assertThat(receivers(node.receive(1, new PreVote(-1, null)), PreVoteAnswer.class))
                 .containsExactly(1);
         node.ask(new ElectionAsk.DiskProblem("the disk hangs"));
-        assertThat(node.receive(1, new PreCheck(-2, null))).isEmpty();
+        assertThat(node.receive(1, new PreVote(-2, null))).isEmpty();
     }
 
     /** Transfers to node 1 fail, and then it may lead for a while. */

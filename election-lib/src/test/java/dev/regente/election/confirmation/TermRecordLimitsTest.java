@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.ValueCodec;
-import dev.regente.election.protocol.Configuration;
+import dev.regente.election.platform.RecordTable;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice.ChangeEnded;
-import dev.regente.election.storage.RecordTable;
+import dev.regente.election.protocol.MemberList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,15 +25,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class TermRecordLimitsTest {
     private final ScriptedKernel node = new ScriptedKernel();
-    private final List<Configuration.Member> members = new ArrayList<>(ScriptedKernel.voters("1 2 3"));
+    private final List<MemberList.Member> members = new ArrayList<>(ScriptedKernel.voters("1 2 3"));
 
     private void lead(TermRecord record) {
-        node.start(record.with(new Configuration(1, 0, members)).withAck(1, ScriptedKernel.N3, 0));
+        node.start(record.with(new MemberList(1, 0, members)).withAck(1, ScriptedKernel.N3, 0));
         node.lead();
     }
 
     /** Changes to these members and {@code more}, and returns the reason of a refusal. */
-    private String change(Configuration.Member... more) {
+    private String change(MemberList.Member... more) {
         node.ask(new ElectionAsk.ChangeMembers(
                 Stream.concat(members.stream(), Stream.of(more)).toList()));
         String refusal = ((ChangeEnded) node.notices.get(node.notices.size() - 1)).refused();
@@ -45,8 +45,8 @@ class TermRecordLimitsTest {
         return refusal;
     }
 
-    private static Configuration.Member member(int id, Roster.Role role, int addressLength) {
-        return new Configuration.Member(NodeId.of(id), role, 0, "a".repeat(addressLength), Long.MAX_VALUE - id);
+    private static MemberList.Member member(int id, Roster.Role role, int addressLength) {
+        return new MemberList.Member(NodeId.of(id), role, 0, "a".repeat(addressLength), Long.MAX_VALUE - id);
     }
 
     private void addAndRemove(int id, int addressLength) {
@@ -68,7 +68,7 @@ class TermRecordLimitsTest {
         ids.forEach(id -> addAndRemove(id.number(), 40));
 
         List<NodeId> last = ids.subList(500 - 64, 500);
-        assertThat(node.kernel.configuration().history().removed()).isEqualTo(last);
+        assertThat(node.kernel.memberList().history().removed()).isEqualTo(last);
         assertThat(knownDisks()).hasSize(2 + 64).containsAll(last).contains(ScriptedKernel.N1, ScriptedKernel.N2);
         assertThat(ValueCodec.encode(node.kernel.save()).length)
                 .as("the state in memory")
@@ -87,8 +87,7 @@ class TermRecordLimitsTest {
                     Long.MAX_VALUE - id,
                     1,
                     new ElectionMessage.Marked(
-                            node.kernel.configuration().id(),
-                            new ElectionMessage.Greeting(null, 0, 0, 0, true, false)));
+                            node.kernel.memberList().id(), new ElectionMessage.Greeting(null, 0, 0, 0, true, false)));
         }
         assertThat(change(member(id, Roster.Role.OBSERVER, addressLength))).isEqualTo("too-large");
         assertThat(members).hasSizeGreaterThanOrEqualTo(9);
@@ -104,14 +103,14 @@ class TermRecordLimitsTest {
     @ValueSource(ints = {25, 30})
     void clusterThatBeganLargeReturnsToItsSizeAtAnyAge(int size) {
         for (int id = 4; id < size; id++) {
-            members.add(new Configuration.Member(NodeId.of(id), Roster.Role.OBSERVER, 0, "a".repeat(15), 0));
+            members.add(new MemberList.Member(NodeId.of(id), Roster.Role.OBSERVER, 0, "a".repeat(15), 0));
         }
         members.add(member(size, Roster.Role.VOTER, 15));
         TermRecord record = ScriptedKernel.admitted();
         for (int id = 4; id <= size; id++) {
             record = record.with(record.disk().withPeer(NodeId.of(id), Long.MAX_VALUE - id, 0));
         }
-        node.start(record.with(new Configuration(1, 0, members)).withAck(1, ScriptedKernel.N3, 0));
+        node.start(record.with(new MemberList(1, 0, members)).withAck(1, ScriptedKernel.N3, 0));
         long term = node.campaign(1, 2);
         List.of(1, 2).forEach(peer -> node.receive(peer, new ElectionMessage.VoteGranted(node.boot(), term)));
         List.of(1, 2).forEach(peer -> node.acknowledge(peer, term));

@@ -6,8 +6,8 @@ import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import dev.regente.election.protocol.ElectionMessage.ReplaceAccepted;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node that may not vote grants no pre-vote, and sends the withheld yes once it may (rule R9). */
 class WithheldPreVoteTest {
-    private static final PreCheck REQUEST = new PreCheck(7, null);
+    private static final PreVote REQUEST = new PreVote(7, null);
 
     private final ScriptedKernel node = new ScriptedKernel();
 
@@ -34,8 +34,8 @@ class WithheldPreVoteTest {
 
     private static List<Long> grantedRounds(List<Sent> sent) {
         return sent.stream()
-                .filter(each -> each.body() instanceof PreCheckAnswer answer && answer.yes())
-                .map(each -> ((PreCheckAnswer) each.body()).round())
+                .filter(each -> each.body() instanceof PreVoteAnswer answer && answer.yes())
+                .map(each -> ((PreVoteAnswer) each.body()).round())
                 .toList();
     }
 

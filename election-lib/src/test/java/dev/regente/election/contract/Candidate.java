@@ -4,9 +4,9 @@ import dev.regente.election.JdbcRegister;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
-import dev.regente.election.lease.runtime.CandidateRegistration;
-import dev.regente.election.lease.runtime.RegistrationException;
-import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.LeaseRow;
+import dev.regente.election.runtime.CandidateRegistration;
+import dev.regente.election.runtime.RegistrationException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -36,15 +36,15 @@ final class Candidate {
     }
 
     /** Returns a row that this candidate holds. */
-    RegisterRow row(long term, long version) {
-        return new RegisterRow(term, membership.id(), identity, version);
+    LeaseRow row(long term, long version) {
+        return new LeaseRow(term, membership.id(), identity, version);
     }
 
-    RegisterRow read() throws SQLException {
-        return change(RegisterRow.FIRST, null);
+    LeaseRow read() throws SQLException {
+        return change(LeaseRow.FIRST, null);
     }
 
-    RegisterRow change(RegisterRow expected, RegisterRow next) throws SQLException {
+    LeaseRow change(LeaseRow expected, LeaseRow next) throws SQLException {
         LeaseRecord[] after = new LeaseRecord[1];
         try {
             session.batch(() -> after[0] = next == null
@@ -54,10 +54,10 @@ final class Candidate {
             throw (SQLException) e.getCause();
         }
         NodeId holder = after[0].holder() == 0 ? null : NodeId.of(after[0].holder());
-        return new RegisterRow(after[0].token(), holder, after[0].identity(), after[0].version());
+        return new LeaseRow(after[0].token(), holder, after[0].identity(), after[0].version());
     }
 
-    private static LeaseRecord toRecord(RegisterRow row) {
+    private static LeaseRecord toRecord(LeaseRow row) {
         return new LeaseRecord(
                 row.term(), row.holder() == null ? 0 : row.holder().number(), row.identity(), row.version());
     }

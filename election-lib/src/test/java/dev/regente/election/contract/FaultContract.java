@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.lease.runtime.RegistrationException;
-import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.LeaseRow;
+import dev.regente.election.runtime.RegistrationException;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.support.FaultyDataSource;
@@ -237,13 +237,13 @@ abstract class FaultContract {
             Candidate rival = new Candidate(database.pool);
             assertThat(rival.membership.id()).isNotEqualTo(candidate.membership.id());
             for (int term = 1; term <= 3; term++) {
-                RegisterRow before = rival.read();
+                LeaseRow before = rival.read();
                 boolean isFaster = random.nextBoolean();
                 if (isFaster) {
                     rival.change(before, rival.row(term, term));
                 }
-                RegisterRow wanted = candidate.row(term, term);
-                RegisterRow answer = null;
+                LeaseRow wanted = candidate.row(term, term);
+                LeaseRow answer = null;
                 for (int attempt = 0; answer == null; attempt++) {
                     try {
                         answer = candidate.change(before, attempt == 0 ? wanted : null);

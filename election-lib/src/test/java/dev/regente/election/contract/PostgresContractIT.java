@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.LeaseRow;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
 import dev.regente.support.Postgres;
@@ -88,8 +88,8 @@ class PostgresContractIT extends DatabaseContract {
     void writeThatNoStandbyHasConfirmsNoLeader() throws Exception {
         DataSource quiet = database().newPool(it -> it.setConnectionInitSql("SET client_min_messages = error"));
         Candidate candidate = new Candidate(quiet);
-        RegisterRow free = candidate.read();
-        RegisterRow taken = candidate.row(1, 1);
+        LeaseRow free = candidate.read();
+        LeaseRow taken = candidate.row(1, 1);
         withDeadStandby(() -> {
             assertThatThrownBy(() -> candidate.change(free, taken)).isInstanceOf(SQLException.class);
             await(() -> database().number("SELECT term FROM regente_elections") == 1);

@@ -9,7 +9,7 @@ import dev.regente.election.Election;
 import dev.regente.election.JdbcRegister;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.LeaseRow;
 import dev.regente.election.schedule.JdbcSlots;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
@@ -158,7 +158,7 @@ abstract class SchemaContract {
         assertVanished(
                 "regente_slots", () -> SlotStore.inDatabase(database.pool).read("job"));
         assertVanished("regente_slots", () -> slots.replace("job", null, SLOT));
-        assertVanished("regente_elections", () -> candidate.change(RegisterRow.FIRST, candidate.row(1, 1)));
+        assertVanished("regente_elections", () -> candidate.change(LeaseRow.FIRST, candidate.row(1, 1)));
         assertVanished("regente_candidates", () -> candidate.membership.renew(() -> null, () -> {}));
         assertVanished("regente_candidates", () -> new Candidate(database.pool));
     }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.util.DriverDataSource;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.jdbc.Dialect;
-import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.LeaseRow;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
@@ -65,7 +65,7 @@ abstract class SessionContract {
             end.await();
             throw new SQLException("the socket has timed out, for the test", "08006");
         }));
-        RegisterRow held = leader.change(leader.read(), leader.row(1, 1));
+        LeaseRow held = leader.change(leader.read(), leader.row(1, 1));
         try {
             isArmed.set(true);
             assertThat(leader.change(held, leader.row(1, 2))).isEqualTo(leader.row(1, 2));
@@ -95,7 +95,7 @@ abstract class SessionContract {
             config.setDataSource(watched);
             config.setAutoCommit(autoCommit);
         }));
-        RegisterRow held = leader.change(leader.read(), leader.row(1, 1));
+        LeaseRow held = leader.change(leader.read(), leader.row(1, 1));
         sent.clear();
         leader.change(leader.change(held, leader.row(1, 2)), leader.row(1, 3));
         // On a busy machine a renewal is sent again, and the slower attempt then reads the row.
@@ -108,7 +108,7 @@ abstract class SessionContract {
     void statementsThatWaitForLockEndOnTheServer() throws Exception {
         assertThat(database.waitingSessions()).isZero();
         Candidate candidate = new Candidate(database.pool);
-        RegisterRow free = candidate.read();
+        LeaseRow free = candidate.read();
         SlotStore slots = SlotStore.inDatabase(database.pool);
         slots.replace("job", null, DONE);
         try (Connection forgotten = database.connect()) {
@@ -132,8 +132,8 @@ abstract class SessionContract {
         FaultyDataSource ofTarget = new FaultyDataSource(database.pool);
         Candidate leader = new Candidate(database.pool);
         Candidate target = new Candidate(ofTarget.dataSource());
-        RegisterRow held = leader.change(leader.read(), leader.row(1, 1));
-        RegisterRow released = new RegisterRow(1, null, 0, 2);
+        LeaseRow held = leader.change(leader.read(), leader.row(1, 1));
+        LeaseRow released = new LeaseRow(1, null, 0, 2);
         ofTarget.runBeforeNextQuery(() -> leader.change(held, released));
         assertThat(target.change(released, target.row(2, 3))).isEqualTo(target.row(2, 3));
     }
@@ -144,7 +144,7 @@ abstract class SessionContract {
         DataSource pool = database.newPool(config -> config.setMaximumPoolSize(1));
         JdbcGuard guard = database.sealedGuard(1);
         Candidate candidate = new Candidate(pool);
-        RegisterRow free = candidate.read();
+        LeaseRow free = candidate.read();
         SlotStore slots = SlotStore.inDatabase(pool);
         slots.replace("job", null, DONE);
         for (Database.Step write : List.<Database.Step>of(

@@ -3,7 +3,7 @@ package dev.regente.election.fencing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.files.SecondLoader;
+import dev.regente.election.platform.SecondLoader;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -3,9 +3,9 @@ package dev.regente.election.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.lease.runtime.CandidateRegistration;
-import dev.regente.election.lease.runtime.RegistrationException;
-import dev.regente.election.tcp.Address;
+import dev.regente.election.net.Address;
+import dev.regente.election.runtime.CandidateRegistration;
+import dev.regente.election.runtime.RegistrationException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -6,15 +6,15 @@ import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import dev.regente.election.lease.runtime.CandidateRegistration;
-import dev.regente.election.lease.runtime.StoreThread;
-import dev.regente.election.loop.EventLoop;
+import dev.regente.election.net.Address;
+import dev.regente.election.net.ElectionCodec;
+import dev.regente.election.platform.EventLoop;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.ChangeRow;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
-import dev.regente.election.protocol.RegisterRow;
-import dev.regente.election.tcp.Address;
-import dev.regente.election.wire.ElectionCodec;
+import dev.regente.election.protocol.LeaseRow;
+import dev.regente.election.runtime.CandidateRegistration;
+import dev.regente.election.runtime.StoreThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -65,17 +65,17 @@ class StoreThreadTest {
             send(List.of("slow too", "works"));
             mayAnswer.release();
             assertThat(hanging.tryAcquire(5, TimeUnit.MINUTES)).isTrue();
-            ChangeRow write = new ChangeRow(++requests, RegisterRow.FIRST, RegisterRow.FIRST);
+            ChangeRow write = new ChangeRow(++requests, LeaseRow.FIRST, LeaseRow.FIRST);
             CompletableFuture.runAsync(
                             () -> thread.send("renewed", CODEC.encode(new ElectionMessage(0, 0, write)), answers::add),
                             loop::execute)
                     .join();
             send(List.of("probe"));
-            expectAnswer(1, RegisterRow.FIRST);
+            expectAnswer(1, LeaseRow.FIRST);
             assertThat(answers.poll(150, TimeUnit.MILLISECONDS)).isNull();
             mayAnswer.release();
             for (long request : new long[] {2, 4, 3}) {
-                expectAnswer(request, RegisterRow.FIRST);
+                expectAnswer(request, LeaseRow.FIRST);
             }
             assertThat(problemAtProbe.get(5, TimeUnit.MINUTES)).contains("more than a quarter of the lease");
         } finally {
@@ -124,7 +124,7 @@ class StoreThreadTest {
             expectAnswer(request, null);
         }
         send(List.of("works"));
-        expectAnswer(requests, RegisterRow.FIRST);
+        expectAnswer(requests, LeaseRow.FIRST);
     }
 
     private void send(List<String> elections) {
@@ -133,11 +133,11 @@ class StoreThreadTest {
     }
 
     private void sendRead(String election) {
-        ChangeRow read = new ChangeRow(++requests, RegisterRow.FIRST, null);
+        ChangeRow read = new ChangeRow(++requests, LeaseRow.FIRST, null);
         thread.send(election, CODEC.encode(new ElectionMessage(0, 0, read)), answers::add);
     }
 
-    private void expectAnswer(long request, RegisterRow row) throws Exception {
+    private void expectAnswer(long request, LeaseRow row) throws Exception {
         assertThat(CODEC.decode(answers.poll(5, TimeUnit.MINUTES)).body()).isEqualTo(new RowAnswer(request, row));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster.Role;
-import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.protocol.MemberList.Member;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,11 +19,11 @@ class MembershipForkTest {
     }
 
     /** @param versions the voters of each version, such as {@code 1 12 123} */
-    private static Configuration after(String versions, long term) {
-        Configuration last = null;
+    private static MemberList after(String versions, long term) {
+        MemberList last = null;
         for (String each : versions.split(" ", -1)) {
             last = last == null
-                    ? new Configuration(term, 0, voters(each))
+                    ? new MemberList(term, 0, voters(each))
                     : last.createNextVersion(term, voters(each), List.of());
         }
         return last;
@@ -58,10 +58,10 @@ class MembershipForkTest {
 
     @Test
     void historyIsBoundedStoredAndProvesNothingBeyondItsEnd() {
-        Configuration late = after("123" + " 1234 123".repeat(History.MOST_STEPS), 2);
+        MemberList late = after("123" + " 1234 123".repeat(History.MOST_STEPS), 2);
         assertThat(late.history().steps()).hasSize(History.MOST_STEPS);
         assertThat(late.history().removed()).containsExactly(NodeId.of(4));
-        assertThat(Configuration.fromValue(late.toValue())).isEqualTo(late);
+        assertThat(MemberList.fromValue(late.toValue())).isEqualTo(late);
         assertThat(MembershipFork.detect(after("123 12 125", 1), late)).isEmpty();
         assertThat(late.createNextVersion(2, voters("1234"), List.of())
                         .history()

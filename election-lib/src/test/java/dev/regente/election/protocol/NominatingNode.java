@@ -7,7 +7,7 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.ElectionMessage.Body;
-import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
+import dev.regente.election.protocol.ElectionMessage.PreVoteAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -72,7 +72,7 @@ public final class NominatingNode implements Nominator.Confirmation {
 
     /** A node answers the newest pre-check with yes. */
     public void agree(int from) {
-        receive(from, new PreCheckAnswer(1, round, true, null, 0, 0, 0));
+        receive(from, new PreVoteAnswer(1, round, true, null, 0, 0, 0));
     }
 
     /** The number of the newest pre-check. */
@@ -112,8 +112,8 @@ public final class NominatingNode implements Nominator.Confirmation {
     }
 
     @Override
-    public PreCheckAnswer ownPreVoteAnswer() {
-        return new PreCheckAnswer(1, 0, leaderless, null, 0, 0, promisedTerm);
+    public PreVoteAnswer ownPreVoteAnswer() {
+        return new PreVoteAnswer(1, 0, leaderless, null, 0, 0, promisedTerm);
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.regente.election.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.loop.ManualTimers;
+import dev.regente.election.platform.ManualTimers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

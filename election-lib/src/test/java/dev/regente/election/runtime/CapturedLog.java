@@ -1,6 +1,6 @@
 package dev.regente.election.runtime;
 
-import dev.regente.election.loop.Log;
+import dev.regente.election.platform.Log;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

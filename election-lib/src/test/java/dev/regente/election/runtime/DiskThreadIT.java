@@ -4,8 +4,8 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Value;
-import dev.regente.election.loop.EventLoop;
-import dev.regente.election.storage.Store;
+import dev.regente.election.platform.EventLoop;
+import dev.regente.election.platform.Store;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

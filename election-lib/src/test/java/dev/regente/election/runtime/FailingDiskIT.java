@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.loop.EventLoop;
-import dev.regente.election.storage.StorageException;
-import dev.regente.election.storage.Store;
-import dev.regente.election.tcp.Address;
-import dev.regente.election.tcp.MeshConfig;
+import dev.regente.election.net.Address;
+import dev.regente.election.net.MeshConfig;
+import dev.regente.election.platform.EventLoop;
+import dev.regente.election.platform.StorageException;
+import dev.regente.election.platform.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

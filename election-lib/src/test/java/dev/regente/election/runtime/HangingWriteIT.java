@@ -4,7 +4,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Value;
-import dev.regente.election.storage.Store;
+import dev.regente.election.platform.Store;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package dev.regente.election.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.loop.EventLoop;
+import dev.regente.election.platform.EventLoop;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Failures;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.storage.Store;
+import dev.regente.election.platform.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,12 +3,15 @@ package dev.regente.election.runtime;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.LeaseKernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.lease.kernel.LeaseKernel;
-import dev.regente.election.lease.runtime.LeaseStoreLink;
+import dev.regente.election.net.ByteReader;
+import dev.regente.election.net.ByteWriter;
+import dev.regente.election.net.ElectionCodec;
+import dev.regente.election.net.MeshConfig;
+import dev.regente.election.nomination.BullyNominator;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.ChangeRow;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
@@ -17,12 +20,8 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionNotice.Elected;
 import dev.regente.election.protocol.ElectionNotice.Revoked;
 import dev.regente.election.protocol.ElectionSettings;
-import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.LeaseRow;
 import dev.regente.election.protocol.SafetyLevel;
-import dev.regente.election.tcp.MeshConfig;
-import dev.regente.election.wire.ByteReader;
-import dev.regente.election.wire.ByteWriter;
-import dev.regente.election.wire.ElectionCodec;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -206,7 +205,7 @@ class NodeLogIT {
         n1.moreKernels.add(setup);
         start();
         long request = ((ChangeRow) codec.decode(asked.get()).body()).request();
-        RegisterRow row = new RegisterRow(7, holder == 0 ? null : NodeId.of(holder), 99, 1);
+        LeaseRow row = new LeaseRow(7, holder == 0 ? null : NodeId.of(holder), 99, 1);
         n1.run(() -> n1.node
                 .findHost(setup)
                 .receive(LeaseKernel.STORE, new ElectionMessage(9, 1, new RowAnswer(request, row))));

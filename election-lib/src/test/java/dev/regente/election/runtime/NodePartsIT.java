@@ -8,41 +8,40 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockingDetails;
 
-import dev.regente.election.bully.BullyNominator;
+import dev.regente.election.confirmation.Decision;
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.FoundingAsk;
+import dev.regente.election.confirmation.FoundingKernel;
+import dev.regente.election.confirmation.FoundingSettings;
+import dev.regente.election.confirmation.LeaseKernel;
+import dev.regente.election.confirmation.Lineage;
+import dev.regente.election.confirmation.Plan;
 import dev.regente.election.confirmation.TermRecord;
-import dev.regente.election.founding.Decision;
-import dev.regente.election.founding.FoundingAsk;
-import dev.regente.election.founding.FoundingKernel;
-import dev.regente.election.founding.FoundingSettings;
-import dev.regente.election.founding.Lineage;
-import dev.regente.election.founding.Plan;
-import dev.regente.election.founding.Voters;
+import dev.regente.election.confirmation.Voters;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.lease.kernel.LeaseKernel;
-import dev.regente.election.lease.runtime.LeaseStoreLink;
-import dev.regente.election.loop.EventLoop;
-import dev.regente.election.protocol.Configuration;
+import dev.regente.election.net.Address;
+import dev.regente.election.net.AdminRequest;
+import dev.regente.election.net.ElectionCodec;
+import dev.regente.election.net.LeaseTimes;
+import dev.regente.election.net.Mesh;
+import dev.regente.election.net.MeshException;
+import dev.regente.election.nomination.BullyNominator;
+import dev.regente.election.platform.EventLoop;
+import dev.regente.election.platform.MemoryStore;
+import dev.regente.election.platform.Store;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.AckWithLease;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
-import dev.regente.election.protocol.ElectionMessage.PreCheck;
+import dev.regente.election.protocol.ElectionMessage.PreVote;
 import dev.regente.election.protocol.ElectionNotice.LeadUntil;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.SafetyLevel;
-import dev.regente.election.storage.MemoryStore;
-import dev.regente.election.storage.Store;
-import dev.regente.election.tcp.Address;
-import dev.regente.election.tcp.AdminRequest;
-import dev.regente.election.tcp.Mesh;
-import dev.regente.election.tcp.MeshException;
-import dev.regente.election.wire.ElectionCodec;
-import dev.regente.election.wire.LeaseTimes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -244,7 +243,7 @@ class NodePartsIT {
             byte[] message = Toy.CODEC.encode("process " + session);
             n1.run(() -> {
                 real.requestNow(connected);
-                real.receive(N2, new ElectionMessage(2, 1, new PreCheck(1, null)));
+                real.receive(N2, new ElectionMessage(2, 1, new PreVote(1, null)));
                 n1.host.onMessage(N2, message);
             });
         }
@@ -291,7 +290,7 @@ class NodePartsIT {
         RunningNode node = n1.start().host.node;
         awaitWrites();
         if (known != 0) {
-            n1.run(() -> n1.node.findHost(setup).receive(N2, new ElectionMessage(known, 1, new PreCheck(1, null))));
+            n1.run(() -> n1.node.findHost(setup).receive(N2, new ElectionMessage(known, 1, new PreVote(1, null))));
         }
         assertThat(n1.read(() -> node.compareDataDirectory(N2, greeted))).isEqualTo(disk);
     }
@@ -385,8 +384,8 @@ class NodePartsIT {
         Founder(ToyNode node) {
             super("founding");
             this.node = node;
-            List<Configuration.Member> members = node.addresses.entrySet().stream()
-                    .map(each -> new Configuration.Member(
+            List<MemberList.Member> members = node.addresses.entrySet().stream()
+                    .map(each -> new MemberList.Member(
                             each.getKey(), Roster.Role.VOTER, 0, each.getValue().toString(), 0))
                     .toList();
             kernel = new FoundingKernel(new FoundingSettings(

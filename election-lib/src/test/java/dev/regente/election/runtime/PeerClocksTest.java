@@ -3,11 +3,11 @@ package dev.regente.election.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.clocks.ClockComparison;
+import dev.regente.election.kernel.ClockComparison;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.wire.ByteWriter;
+import dev.regente.election.net.ByteWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

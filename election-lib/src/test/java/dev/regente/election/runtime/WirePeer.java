@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.tcp.Address;
-import dev.regente.election.wire.ByteReader;
-import dev.regente.election.wire.ControlFrames;
-import dev.regente.election.wire.FrameFormat;
-import dev.regente.election.wire.Hello;
+import dev.regente.election.net.Address;
+import dev.regente.election.net.ByteReader;
+import dev.regente.election.net.ControlFrames;
+import dev.regente.election.net.FrameFormat;
+import dev.regente.election.net.Hello;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;

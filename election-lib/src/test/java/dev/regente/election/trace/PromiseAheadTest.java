@@ -25,8 +25,8 @@ class PromiseAheadTest {
 
     private void promiseTermToNodeFour() {
         run("cluster leased nodes=5 without=ABOVE_ALL_SEEN", "start 1 2 3 4 5", "ask 4 eligible no");
-        // node 5 does not know yet that node 4 is not eligible, so node 4 is the heir
-        assertThat(run("ask 5 close")).contains("5 -> 1 RELEASE term=1 heir=Heir[node=n4, boot=1, term=2]");
+        // node 5 does not know yet that node 4 is not eligible, so node 4 is the successor
+        assertThat(run("ask 5 close")).contains("5 -> 1 RELEASE term=1 successor=Successor[node=n4, boot=1, term=2]");
         assertThat(run("deliver 5->1")).contains("1 writes boot=1 promised=2 to 4 acked=2 of 4");
         run("sync 1", "drop 1->4", "drop 5->2", "drop 5->3", "drop 5->4", "crash 5");
     }

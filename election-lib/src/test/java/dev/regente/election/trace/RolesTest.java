@@ -126,7 +126,7 @@ class RolesTest {
     }
 
     @Test
-    void otherNodeLeadsAfterTimeoutIfHeirCrashed() {
+    void otherNodeLeadsAfterTimeoutIfSuccessorCrashed() {
         run("cluster leased nodes=5", "start 1 2 3 4 5", "ask 5 close", "crash 4", "settle", "advance 2s");
         assertThat(state()).startsWith("1 follows 3 | 2 follows 3 | 3 leads ");
     }

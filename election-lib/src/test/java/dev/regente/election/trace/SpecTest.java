@@ -2,7 +2,7 @@ package dev.regente.election.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.lease.kernel.LeaseRule;
+import dev.regente.election.confirmation.LeaseRule;
 import dev.regente.election.protocol.Rule;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package dev.regente.election.trace;
 
-import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
@@ -11,6 +10,8 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.nomination.BullyNominator;
+import dev.regente.election.nomination.RingNominator;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
@@ -20,7 +21,6 @@ import dev.regente.election.protocol.PreemptionPolicy;
 import dev.regente.election.protocol.RoundTimes;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
-import dev.regente.election.ring.RingNominator;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.regente.sales.database;
 
-import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.platform.AtomicFiles;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;

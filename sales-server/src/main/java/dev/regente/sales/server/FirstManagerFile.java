@@ -1,7 +1,7 @@
 package dev.regente.sales.server;
 
-import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.platform.AtomicFiles;
 import dev.regente.sales.database.PrivateFiles;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;

@@ -1,6 +1,6 @@
 package dev.regente.sales.server;
 
-import static dev.regente.election.files.ShellWords.quote;
+import static dev.regente.election.platform.ShellWords.quote;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionConfig;

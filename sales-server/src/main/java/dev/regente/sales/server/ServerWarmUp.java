@@ -2,9 +2,9 @@ package dev.regente.sales.server;
 
 import dev.regente.election.ElectionControl;
 import dev.regente.election.HandOffResult;
-import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.platform.AtomicFiles;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;

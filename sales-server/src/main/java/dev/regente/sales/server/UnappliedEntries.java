@@ -1,8 +1,8 @@
 package dev.regente.sales.server;
 
 import dev.regente.election.Attachment;
-import dev.regente.election.files.ShellWords;
 import dev.regente.election.kernel.InvariantBroken;
+import dev.regente.election.platform.ShellWords;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.SalesDatabase;

@@ -1,6 +1,6 @@
 package dev.regente.sales.server;
 
-import dev.regente.election.files.AtomicFiles;
+import dev.regente.election.platform.AtomicFiles;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.PrivateFiles;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.regente.sales.log;
 
-import dev.regente.election.clocks.ClockComparison;
+import dev.regente.election.kernel.ClockComparison;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.database.SalesDataReader;

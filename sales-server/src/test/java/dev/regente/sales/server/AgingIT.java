@@ -4,7 +4,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.storage.Journal;
+import dev.regente.election.platform.Journal;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.log.ReplicatedLog;
 import dev.regente.sales.replica.ReplicaConfig;

@@ -4,7 +4,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Attachment;
-import dev.regente.election.members.StoppedNode;
+import dev.regente.election.runtime.StoppedNode;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.log.ReplicatedLog;

@@ -3,7 +3,7 @@ package dev.regente.sales.server;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.members.StoppedNode;
+import dev.regente.election.runtime.StoppedNode;
 import dev.regente.sales.log.ReplicatedLog;
 import java.nio.file.Files;
 import java.nio.file.Path;

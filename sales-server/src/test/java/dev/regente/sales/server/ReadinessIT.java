@@ -11,7 +11,7 @@ import dev.regente.election.VotingState;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.storage.RecordStore;
+import dev.regente.election.platform.RecordStore;
 import dev.regente.kit.FreePorts;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.election.members.StoppedNode;
+import dev.regente.election.runtime.StoppedNode;
 import dev.regente.kit.FreePorts;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.SalesView;

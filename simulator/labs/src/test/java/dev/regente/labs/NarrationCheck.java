@@ -3,7 +3,7 @@ package dev.regente.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.regente.election.recording.MessageLabel;
+import dev.regente.election.protocol.MessageLabel;
 import dev.regente.sim.textbook.ElectionRounds;
 import dev.regente.sim.textbook.ExerciseResult;
 import dev.regente.sim.textbook.Round;

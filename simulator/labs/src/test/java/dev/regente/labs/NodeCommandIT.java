@@ -3,7 +3,7 @@ package dev.regente.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.sim.view.TraceFile;
 import dev.regente.sim.view.TraceMerger;
 import dev.regente.support.Programs;

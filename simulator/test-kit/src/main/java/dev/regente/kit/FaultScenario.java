@@ -1,7 +1,7 @@
 package dev.regente.kit;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.wire.ElectionCodec;
+import dev.regente.election.net.ElectionCodec;
 import dev.regente.sim.determinism.UserKernelChecks;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.jvm.HandlerWatchdog;

@@ -1,7 +1,7 @@
 package dev.regente.kit;
 
 import dev.regente.election.ElectionBuilder;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.regente.kit;
 
-import dev.regente.election.files.AtomicFiles;
+import dev.regente.election.platform.AtomicFiles;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -1,6 +1,8 @@
 package dev.regente.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.runtime.NonVotingMessages;
+import dev.regente.election.runtime.OperatorCommands;
 import java.nio.file.Path;
 
 /** Derives the {@link VotingState} of a simulated node with the code of a real one. */
@@ -16,11 +18,11 @@ public final class SimulatedVoting {
                 .peers("1=127.0.0.1:7101")
                 .data(Path.of("unused"))
                 .build();
-        return new OperatorCommands(unused.config(), unused.local().options, false);
+        return unused.local().options.createCommands(unused.config(), false);
     }
 
     public static VotingState read(ElectionKernel kernel, long nowNanos) {
-        String ignored = VotingReport.describeIgnoringVoters(kernel.findIgnoringVoters(), COMMANDS);
+        String ignored = NonVotingMessages.describeIgnoringVoters(kernel.findIgnoringVoters(), COMMANDS);
         return VotingReport.read(kernel, kernel.findObstacle(), ignored, nowNanos)
                 .toState(nowNanos, COMMANDS);
     }

@@ -67,7 +67,7 @@ final class FeatureUse implements Checker {
         if (notice instanceof ElectionNotice.Revoked revoked) {
             noteIf(Feature.TRANSFER, revoked.reason() == ElectionNotice.Reason.HANDED_OFF);
         } else if (notice instanceof ElectionNotice.MembersChanged changed) {
-            Set<NodeId> now = changed.configuration().voters();
+            Set<NodeId> now = changed.memberList().voters();
             Set<NodeId> before = voters.put(node, now);
             if (before != null && !before.equals(now)) {
                 acted.add(Feature.MEMBER_CHANGE);

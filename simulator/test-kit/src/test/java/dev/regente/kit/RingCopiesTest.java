@@ -43,7 +43,7 @@ class RingCopiesTest {
     void messagesAreBoundedOnlyByTheLimitOnCopies(String algorithm, int nodes, boolean silent) {
         SourceDefect.Trial<String> failure = () -> findFailure(withoutAcknowledgements(algorithm, nodes, silent));
         SourceDefect unlimited =
-                SourceDefect.of("ring/ClassicRing", "countPendingCopies(message) >= MAX_COPIES", "false");
+                SourceDefect.of("nomination/ClassicRing", "countPendingCopies(message) >= MAX_COPIES", "false");
 
         assertThat(failure.get()).isEqualTo("none");
         assertThat(unlimited.run(failure)).startsWith("messages-are-bounded");

@@ -2,7 +2,7 @@ package dev.regente.election;
 
 import dev.regente.election.fencing.MemoryGuard;
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.loop.NanoClock;
+import dev.regente.election.platform.NanoClock;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;

@@ -2,7 +2,7 @@ package dev.regente.applications;
 
 import static dev.regente.support.Await.await;
 
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.support.Programs;
 import java.io.IOException;
 import java.net.Socket;

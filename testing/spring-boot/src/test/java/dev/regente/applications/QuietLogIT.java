@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.spring.ElectionCustomizer;
 import dev.regente.election.spring.LeaderOnly;
-import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.support.KubeApiServer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

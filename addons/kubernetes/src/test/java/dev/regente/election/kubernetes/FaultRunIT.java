@@ -5,7 +5,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.regente.election.security.SharedKeyFile;
+import dev.regente.election.net.SharedKeyFile;
 import dev.regente.kit.FaultProxy;
 import dev.regente.kit.ProcessCluster;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package dev.regente.election.spring;
 import static dev.regente.support.Await.await;
 
 import dev.regente.election.Election;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

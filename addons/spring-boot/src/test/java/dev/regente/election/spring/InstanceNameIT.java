@@ -3,7 +3,7 @@ package dev.regente.election.spring;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.text.InstanceNames;
+import dev.regente.election.platform.InstanceNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

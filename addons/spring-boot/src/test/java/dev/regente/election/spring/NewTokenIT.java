@@ -9,7 +9,7 @@ import dev.regente.election.ElectionRequest;
 import dev.regente.election.Eligibility.Verdict;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.RevokeReason;
-import dev.regente.election.loop.LogQueue;
+import dev.regente.election.platform.LogQueue;
 import dev.regente.election.spring.internal.components.LeaderOnlyComponents;
 import dev.regente.election.testing.FakeElection;
 import java.util.List;

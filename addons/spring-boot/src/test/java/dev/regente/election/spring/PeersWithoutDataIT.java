@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.Election;
-import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.election.net.LoopbackPorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

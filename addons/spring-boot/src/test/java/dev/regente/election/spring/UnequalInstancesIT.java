@@ -4,8 +4,8 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Election;
+import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.schedule.SlotStore;
-import dev.regente.election.tcp.LoopbackPorts;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.regente.examples.kit.server;
 
 import dev.regente.election.fencing.JdbcGuard;
-import dev.regente.election.files.NativeLibrary;
+import dev.regente.election.platform.NativeLibrary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -2,12 +2,12 @@ package dev.regente.sim.algorithm;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.nomination.ClassicRing;
+import dev.regente.election.nomination.ClassicRingSettings;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HopAck;
 import dev.regente.election.protocol.ElectionMessage.RingMessage;
-import dev.regente.election.ring.ClassicRing;
-import dev.regente.election.ring.ClassicRingSettings;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;

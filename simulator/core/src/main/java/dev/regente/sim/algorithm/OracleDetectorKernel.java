@@ -1,14 +1,14 @@
 package dev.regente.sim.algorithm;
 
-import dev.regente.election.bully.ClassicBully;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.nomination.ClassicBully;
+import dev.regente.election.nomination.ClassicRing;
 import dev.regente.election.protocol.ElectionMessage;
-import dev.regente.election.ring.ClassicRing;
 import dev.regente.sim.scenario.Detector;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;

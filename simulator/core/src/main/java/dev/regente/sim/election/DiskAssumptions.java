@@ -5,7 +5,7 @@ import dev.regente.election.confirmation.NonVoting;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
@@ -83,7 +83,7 @@ final class DiskAssumptions implements Checker {
 
     /** A node that finds itself the only voter elects itself, and asks nobody whether the cluster has grown since. */
     private void checkStaleOnlyVoter(NodeId node, Optional<TermRecord> record) {
-        Set<NodeId> voters = record.map(TermRecord::configuration)
+        Set<NodeId> voters = record.map(TermRecord::memberList)
                 .map(members -> Set.copyOf(members.voters()))
                 .orElse(firstVoters);
         if (wasOnlyVoter.test(node) && voters.equals(Set.of(node))) {
@@ -129,7 +129,7 @@ final class DiskAssumptions implements Checker {
 
     /** Checks the three cases that remain when a disk skips terms because it has one other voter or none. */
     private void checkTwoVoters(NodeId node, TermRecord admitted, World world) {
-        Configuration pair = admitted.configuration();
+        MemberList pair = admitted.memberList();
         if (pair == null || pair.voters().size() > 2) {
             return;
         }
@@ -140,7 +140,7 @@ final class DiskAssumptions implements Checker {
         highestSkippedTo = Math.max(highestSkippedTo, admitted.promisedTerm());
         for (NodeId other : world.nodes()) {
             TermRecord unasked = readRecord(other, world).orElse(null);
-            Configuration theirs = unasked == null ? null : unasked.configuration();
+            MemberList theirs = unasked == null ? null : unasked.memberList();
             if (pair.voters().contains(other)
                     || theirs == null
                     || !theirs.voters().contains(other)) {
@@ -180,8 +180,8 @@ final class DiskAssumptions implements Checker {
 
     private static Set<NodeId> findNewestVoters(World world) {
         return world.nodes().stream()
-                .flatMap(node -> readRecord(node, world).map(TermRecord::configuration).stream())
-                .max(Comparator.comparing(Configuration::id))
+                .flatMap(node -> readRecord(node, world).map(TermRecord::memberList).stream())
+                .max(Comparator.comparing(MemberList::id))
                 .map(newest -> Set.copyOf(newest.voters()))
                 .orElse(Set.of());
     }

@@ -1,10 +1,10 @@
 package dev.regente.sim.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.LeaseKernel;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
-import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionNotice;

@@ -1,9 +1,9 @@
 package dev.regente.sim.election;
 
+import dev.regente.election.confirmation.LeaseKernel;
+import dev.regente.election.confirmation.LeaseRule;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.lease.kernel.LeaseKernel;
-import dev.regente.election.lease.kernel.LeaseRule;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.sim.core.Program;
@@ -16,14 +16,14 @@ import java.util.function.Function;
  * lease. Each node runs one {@linkplain Kernel kernel}.
  *
  * @param settings the settings of each candidate
- * @param register the node that simulates the lease store
+ * @param leaseStore the node that simulates the lease store
  * @param removed the protocol rules that all candidates disable, to demonstrate why the rules are needed; empty for the
  *     real protocol
  * @param nomination the algorithm that chooses which candidate tries to take the lease
  */
 public record LeaseStoreElectionProgram(
         Function<NodeId, ElectionSettings> settings,
-        NodeId register,
+        NodeId leaseStore,
         Set<LeaseRule> removed,
         NominationAlgorithm nomination)
         implements Program {
@@ -32,12 +32,12 @@ public record LeaseStoreElectionProgram(
     @Override
     public List<Part<?>> parts(NodeId node) {
         return List.of(
-                node.equals(register)
+                node.equals(leaseStore)
                         ? new Part<>(ElectionProgram.PART, new SimulatedLeaseStore(node))
                         : new Part<>(
                                 ElectionProgram.PART,
                                 new LeaseKernel(
-                                        settings.apply(node), register, nomination.nominatorFactory(), removed)));
+                                        settings.apply(node), leaseStore, nomination.nominatorFactory(), removed)));
     }
 
     /**
@@ -46,7 +46,7 @@ public record LeaseStoreElectionProgram(
      */
     @Override
     public boolean keepsDisk(NodeId node) {
-        return node.equals(register);
+        return node.equals(leaseStore);
     }
 
     @Override

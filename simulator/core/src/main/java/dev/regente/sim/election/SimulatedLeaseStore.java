@@ -12,7 +12,7 @@ import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.ChangeRow;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.ElectionNotice;
-import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.LeaseRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +35,7 @@ public final class SimulatedLeaseStore implements Kernel<ElectionMessage> {
     public record Delete(long identity) implements Ask {}
 
     /** An answer that is held back until the disk write identified by {@code ticket} is durable. */
-    private record Answer(long ticket, NodeId to, long request, RegisterRow row) {
+    private record Answer(long ticket, NodeId to, long request, LeaseRow row) {
         Value toValue() {
             return Value.rec("answer")
                     .with("ticket", ticket)
@@ -46,12 +46,12 @@ public final class SimulatedLeaseStore implements Kernel<ElectionMessage> {
 
         static Answer fromValue(Value.Rec rec) {
             return new Answer(
-                    rec.num("ticket"), rec.node("to"), rec.num("request"), RegisterRow.fromValue(rec.get("row")));
+                    rec.num("ticket"), rec.node("to"), rec.num("request"), LeaseRow.fromValue(rec.get("row")));
         }
     }
 
     private final NodeId self;
-    private RegisterRow row = RegisterRow.FIRST;
+    private LeaseRow row = LeaseRow.FIRST;
     private long identity;
     private long lastTicket;
     private long durableTicket;
@@ -82,7 +82,7 @@ public final class SimulatedLeaseStore implements Kernel<ElectionMessage> {
         } else if (event instanceof Event.Asked<ElectionMessage> asked
                 && asked.ask() instanceof Delete delete
                 && !hasFailed) {
-            row = new RegisterRow(row.term(), null, delete.identity(), 0);
+            row = new LeaseRow(row.term(), null, delete.identity(), 0);
             lastTicket = host.persist(STORE, row.toValue());
         } else if (event instanceof Event.Durable<ElectionMessage> durable) {
             durableTicket = durable.ticket();
@@ -95,7 +95,7 @@ public final class SimulatedLeaseStore implements Kernel<ElectionMessage> {
 
     private void onStarted(Restored restored, long ownIdentity, Host<ElectionMessage> host) {
         identity = ownIdentity;
-        row = restored.last(STORE).map(RegisterRow::fromValue).orElse(RegisterRow.FIRST);
+        row = restored.last(STORE).map(LeaseRow::fromValue).orElse(LeaseRow.FIRST);
         publishHolder(host);
     }
 
@@ -141,7 +141,7 @@ public final class SimulatedLeaseStore implements Kernel<ElectionMessage> {
     }
 
     private void saveOrRestoreFields(StateFields state) {
-        row = state.value("row", row, RegisterRow::toValue, RegisterRow::fromValue);
+        row = state.value("row", row, LeaseRow::toValue, LeaseRow::fromValue);
         identity = state.number("identity", identity);
         lastTicket = state.number("lastTicket", lastTicket);
         durableTicket = state.number("durableTicket", durableTicket);

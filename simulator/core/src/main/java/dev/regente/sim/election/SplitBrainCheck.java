@@ -2,7 +2,7 @@ package dev.regente.sim.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
@@ -61,8 +61,8 @@ final class SplitBrainCheck implements Checker {
             if (!ElectionChecks.isLeaderNow(node, world)) {
                 continue;
             }
-            Configuration members = world.kernel(node, ElectionProgram.PART, ElectionKernel.class)
-                    .configuration();
+            MemberList members = world.kernel(node, ElectionProgram.PART, ElectionKernel.class)
+                    .memberList();
             for (NodeId other : world.nodes()) {
                 if (!other.equals(node)
                         && ElectionChecks.isLeaderNow(other, world)

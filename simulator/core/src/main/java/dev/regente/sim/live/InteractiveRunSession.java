@@ -1,7 +1,7 @@
 package dev.regente.sim.live;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.recording.JsonLine;
+import dev.regente.election.protocol.JsonLine;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Waiting;
 import dev.regente.sim.run.Move;

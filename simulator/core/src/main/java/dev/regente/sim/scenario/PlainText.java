@@ -1,6 +1,6 @@
 package dev.regente.sim.scenario;
 
-import dev.regente.election.text.TerminalText;
+import dev.regente.election.protocol.TerminalText;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;

@@ -5,7 +5,7 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
-import dev.regente.election.recording.MessageLabel;
+import dev.regente.election.protocol.MessageLabel;
 import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.algorithm.paper.RingMessage;
 import dev.regente.sim.core.Occurrence;

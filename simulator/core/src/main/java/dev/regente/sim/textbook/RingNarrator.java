@@ -2,9 +2,9 @@ package dev.regente.sim.textbook;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.nomination.ClassicRing;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.RingMessage;
-import dev.regente.election.ring.ClassicRing;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;

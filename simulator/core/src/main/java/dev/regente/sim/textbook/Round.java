@@ -1,6 +1,6 @@
 package dev.regente.sim.textbook;
 
-import dev.regente.election.recording.MessageLabel;
+import dev.regente.election.protocol.MessageLabel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

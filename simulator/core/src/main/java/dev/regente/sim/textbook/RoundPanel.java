@@ -1,6 +1,6 @@
 package dev.regente.sim.textbook;
 
-import dev.regente.election.recording.MessageLabel;
+import dev.regente.election.protocol.MessageLabel;
 import dev.regente.sim.textbook.Round.Arrow;
 import dev.regente.sim.textbook.Round.Status;
 import java.util.ArrayList;

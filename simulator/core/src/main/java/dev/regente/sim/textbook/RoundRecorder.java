@@ -1,7 +1,7 @@
 package dev.regente.sim.textbook;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.recording.MessageLabel;
+import dev.regente.election.protocol.MessageLabel;
 import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;

@@ -1,6 +1,6 @@
 package dev.regente.sim.textbook;
 
-import dev.regente.election.recording.JsonLine;
+import dev.regente.election.protocol.JsonLine;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;

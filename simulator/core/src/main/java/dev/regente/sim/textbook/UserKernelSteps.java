@@ -2,7 +2,7 @@ package dev.regente.sim.textbook;
 
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.recording.MessageLabel;
+import dev.regente.election.protocol.MessageLabel;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.scenario.NodeLabels;

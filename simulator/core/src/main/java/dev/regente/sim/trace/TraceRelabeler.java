@@ -1,6 +1,6 @@
 package dev.regente.sim.trace;
 
-import dev.regente.election.recording.MessageLabel;
+import dev.regente.election.protocol.MessageLabel;
 import dev.regente.sim.scenario.NodeLabels;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -40,7 +40,7 @@ class StaleDiskTest {
                 assertThat(kernel(world, node).isStale())
                         .as("seed %s, %s", seed, node)
                         .isFalse();
-                assertThat(kernel(world, node).configuration().voters())
+                assertThat(kernel(world, node).memberList().voters())
                         .as("seed %s, %s", seed, node)
                         .containsExactlyInAnyOrderElementsOf(world.nodes());
             }

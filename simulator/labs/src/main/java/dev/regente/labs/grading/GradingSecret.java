@@ -1,6 +1,6 @@
 package dev.regente.labs.grading;
 
-import dev.regente.election.files.AtomicFiles;
+import dev.regente.election.platform.AtomicFiles;
 import dev.regente.labs.text.LocalizedTexts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

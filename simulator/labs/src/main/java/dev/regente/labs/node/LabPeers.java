@@ -1,7 +1,7 @@
 package dev.regente.labs.node;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.tcp.Address;
+import dev.regente.election.net.Address;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.scenario.NodeLabels;
 import java.util.LinkedHashMap;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.observe.TraceLog;
-import dev.regente.election.recording.JsonLine;
-import dev.regente.election.recording.RecordingKernel;
+import dev.regente.election.protocol.JsonLine;
+import dev.regente.election.protocol.RecordingKernel;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.trace.TraceRelabeler;
 import dev.regente.sim.view.TraceFile;
@@ -47,6 +47,7 @@ public final class NodeTrace implements AutoCloseable {
                 kernel,
                 subject,
                 StudentMessageCodec::typeOf,
+                System::currentTimeMillis,
                 line -> write(TraceRelabeler.relabel(line, peers.labels(), true)));
     }
 

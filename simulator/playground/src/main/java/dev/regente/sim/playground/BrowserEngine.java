@@ -1,6 +1,6 @@
 package dev.regente.sim.playground;
 
-import dev.regente.election.recording.JsonLine;
+import dev.regente.election.protocol.JsonLine;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Program;

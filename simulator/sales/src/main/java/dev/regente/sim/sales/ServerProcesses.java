@@ -134,7 +134,7 @@ final class ServerProcesses implements Checker {
             restart(node);
         }
         if (runsReplace(node)) {
-            boolean isDone = mayVote || (obstacle == null && election.configuration() != null);
+            boolean isDone = mayVote || (obstacle == null && election.memberList() != null);
             if (isDone && readRecord(simulation, node).equals(Optional.of(election.termRecord()))) {
                 replacements.remove(node);
                 restart(node);

@@ -38,7 +38,7 @@ class CoordinatorRemovalTest {
                 if (notice instanceof ElectionNotice.HandOffEnded transfer && transfer.done() && !isDone) {
                     transfers++;
                 } else if (notice instanceof ElectionNotice.MembersChanged change) {
-                    isDone |= change.configuration().voters().size() == 2;
+                    isDone |= change.memberList().voters().size() == 2;
                 }
             }
         }

@@ -105,8 +105,8 @@ class LostDisksTest {
         NonVoting obstacle = election.findObstacle();
         if (obstacle != null) {
             missing.remove(obstacle.cause().name());
-        } else if (election.configuration() != null && election.token() > 0) {
-            missing.remove(String.valueOf(election.configuration().voters().size()));
+        } else if (election.memberList() != null && election.token() > 0) {
+            missing.remove(String.valueOf(election.memberList().voters().size()));
         }
     }
 

@@ -2,7 +2,7 @@ package dev.regente.sim.cli;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.recording.StateFlattener;
+import dev.regente.election.protocol.StateFlattener;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.replay.ReplayBranch;

@@ -1,6 +1,6 @@
 package dev.regente.sim.files;
 
-import dev.regente.election.files.AtomicFiles;
+import dev.regente.election.platform.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

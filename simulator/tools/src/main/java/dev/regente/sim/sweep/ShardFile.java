@@ -2,8 +2,8 @@ package dev.regente.sim.sweep;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.regente.election.files.AtomicFiles;
-import dev.regente.election.files.ProcessLock;
+import dev.regente.election.platform.AtomicFiles;
+import dev.regente.election.platform.ProcessLock;
 import dev.regente.sim.run.RunFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;

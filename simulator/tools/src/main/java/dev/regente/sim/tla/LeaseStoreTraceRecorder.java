@@ -1,13 +1,13 @@
 package dev.regente.sim.tla;
 
+import dev.regente.election.confirmation.LeaseKernel;
 import dev.regente.election.kernel.Event.Started;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.lease.LeaseStore;
-import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
-import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.LeaseRow;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
     private void observeStore(Occurrence o, World world) {
         List<List<Object>> steps = new ArrayList<>();
         for (Value record : disk.collectNewlyDurable(o, world)) {
-            RegisterRow written = RegisterRow.fromValue(record);
+            LeaseRow written = LeaseRow.fromValue(record);
             if (written.isHolderUnknown()) {
                 processes.put(written.identity(), ++restarts);
             }
@@ -197,10 +197,10 @@ final class LeaseStoreTraceRecorder extends TlaTraceRecorder {
     }
 
     private List<Object> toModelRow(Value rowOrNone) {
-        return rowOrNone instanceof Value.Rec ? toModelRow(RegisterRow.fromValue(rowOrNone)) : INITIAL_ROW;
+        return rowOrNone instanceof Value.Rec ? toModelRow(LeaseRow.fromValue(rowOrNone)) : INITIAL_ROW;
     }
 
-    private List<Object> toModelRow(RegisterRow row) {
+    private List<Object> toModelRow(LeaseRow row) {
         int holder = row.holder() == null ? 0 : row.holder().number();
         return List.of(row.term(), holder, processes.getOrDefault(row.identity(), 0L), row.version());
     }

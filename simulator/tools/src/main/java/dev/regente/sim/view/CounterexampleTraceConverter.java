@@ -2,8 +2,8 @@ package dev.regente.sim.view;
 
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.recording.JsonLine;
-import dev.regente.election.recording.TraceEventFields;
+import dev.regente.election.protocol.JsonLine;
+import dev.regente.election.protocol.TraceEventFields;
 import dev.regente.sim.explore.kernel.Counterexample;
 import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.Step;

@@ -2,7 +2,7 @@ package dev.regente.sim.view;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.regente.election.recording.JsonLine;
+import dev.regente.election.protocol.JsonLine;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.live.InteractiveRun;
 import dev.regente.sim.live.InteractiveRunSession;

@@ -2,7 +2,7 @@ package dev.regente.sim.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.election.recording.MessageLabel;
+import dev.regente.election.protocol.MessageLabel;
 import dev.regente.sim.trace.CausalClocks;
 import java.util.ArrayList;
 import java.util.HashSet;

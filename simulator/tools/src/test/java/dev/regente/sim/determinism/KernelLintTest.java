@@ -3,13 +3,13 @@ package dev.regente.sim.determinism;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.bully.BullyNominator;
-import dev.regente.election.bully.ClassicBully;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.nomination.BullyNominator;
+import dev.regente.election.nomination.ClassicBully;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

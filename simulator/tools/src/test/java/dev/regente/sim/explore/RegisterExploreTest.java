@@ -2,7 +2,7 @@ package dev.regente.sim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.lease.kernel.LeaseRule;
+import dev.regente.election.confirmation.LeaseRule;
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.kernel.SystemState;
 import dev.regente.sim.explore.search.ExplorationStrategy;

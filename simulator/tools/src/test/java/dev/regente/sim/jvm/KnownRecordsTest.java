@@ -7,10 +7,10 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.sim.algorithm.paper.CountedMessage;
 import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.election.KnownRecords;
@@ -117,9 +117,8 @@ class KnownRecordsTest {
             return Map.of();
         } else if (type.isEnum()) {
             return type.getEnumConstants()[0];
-        } else if (type == Configuration.class) {
-            return new Configuration(
-                    1, 2, List.of(new Configuration.Member(NodeId.of(3), Roster.Role.VOTER, 4, "", 5)));
+        } else if (type == MemberList.class) {
+            return new MemberList(1, 2, List.of(new MemberList.Member(NodeId.of(3), Roster.Role.VOTER, 4, "", 5)));
         } else if (type == ElectionMessage.Body.class) {
             return new ElectionMessage.Election(numbers);
         }

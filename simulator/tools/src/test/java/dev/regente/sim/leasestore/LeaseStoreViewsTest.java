@@ -25,21 +25,21 @@ class LeaseStoreViewsTest {
 
     /** An instance follows the row's holder whether or not the row has changed, and does not poll while it waits. */
     private static final SourceDefect MISREADS_ROW = SourceDefect.of(
-                    "lease/kernel/LeaseStoreAccess", "boolean isChanged =", "boolean isChanged = false &&")
+                    "confirmation/LeaseStoreAccess", "boolean isChanged =", "boolean isChanged = false &&")
             .and(
-                    "lease/kernel/LeaseStoreAccess",
+                    "confirmation/LeaseStoreAccess",
                     "stopWaiting(); return Result.READ;",
                     "if (answer.request() < request) return Result.IGNORED;")
             .and(
-                    "lease/kernel/LeaseStateMachine",
+                    "confirmation/LeaseStateMachine",
                     "if (access.row().holder() == null) { followRowHolder();",
                     "{ followRowHolder();")
             .and(
-                    "lease/kernel/LeaseStateMachine",
+                    "confirmation/LeaseStateMachine",
                     "stagger.isWaiting(); if (lead.holdsToken() ||",
                     "stagger.isWaiting(); if (isWaiting || lead.holdsToken() ||")
             .and(
-                    "lease/kernel/LeaseStateMachine",
+                    "confirmation/LeaseStateMachine",
                     "interval < thirdOfLease() || access.answerNanos() > interval / 4",
                     "false");
 

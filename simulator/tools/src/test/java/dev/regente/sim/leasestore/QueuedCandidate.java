@@ -2,6 +2,8 @@ package dev.regente.sim.leasestore;
 
 import static dev.regente.sim.leasestore.Deployment.MILLI;
 
+import dev.regente.election.confirmation.HolderIdentity;
+import dev.regente.election.confirmation.LeaseKernel;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Host;
@@ -9,13 +11,11 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.lease.kernel.HolderIdentity;
-import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.ChangeRow;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
-import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.LeaseRow;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.leasestore.Deployment.Instance;
 import dev.regente.sim.leasestore.Deployment.Speed;
@@ -42,7 +42,7 @@ final class QueuedCandidate implements Kernel<ElectionMessage>, Host<ElectionMes
     private final Deque<ElectionMessage> queue = new ArrayDeque<>();
 
     private Host<ElectionMessage> host;
-    private RegisterRow answer;
+    private LeaseRow answer;
     private long requestDeadline;
     private long returnNanos;
 

@@ -4,8 +4,8 @@ import static dev.regente.sim.election.ElectionProgram.PART;
 import static dev.regente.sim.leasestore.Deployment.MILLI;
 import static dev.regente.sim.leasestore.Deployment.NEVER;
 
+import dev.regente.election.confirmation.HolderIdentity;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.lease.kernel.HolderIdentity;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.election.SimulatedLeaseStore;

@@ -98,10 +98,10 @@ final class StoreRun implements Program {
         runFor(draw.between(0, draw.pick(1, 1, 3) * deployment.longestLease));
         Instance old = views.leader;
         if (old != null && views.isWell(old) && deployment.ending != Ending.NOTHING) {
-            List<Instance> heirs =
+            List<Instance> successors =
                     listCandidates().stream().filter(each -> !each.equals(old)).toList();
-            if (!heirs.isEmpty()) {
-                judgeFailover(old, heirs);
+            if (!successors.isEmpty()) {
+                judgeFailover(old, successors);
             } else if (deployment.ending == Ending.KILL) {
                 judgeKillWithoutHeir(old);
                 return;
@@ -176,8 +176,8 @@ final class StoreRun implements Program {
         return deployment.ending == Ending.KILL || deployment.ending == Ending.POWER_CUT;
     }
 
-    private void judgeFailover(Instance old, List<Instance> heirs) {
-        Instance successor = heirs.get(draw.below(heirs.size()));
+    private void judgeFailover(Instance old, List<Instance> successors) {
+        Instance successor = successors.get(draw.below(successors.size()));
         boolean isTransfer = deployment.ending == Ending.TRANSFER;
         if (isTransfer && !isConnected()) {
             return;
@@ -186,7 +186,7 @@ final class StoreRun implements Program {
         long token = views.highestToken;
         boolean isFaultFelt = isFaultFelt();
         long usual = computeFailoverBound(old, isConnected());
-        long withLimits = addLimits(usual, old, heirs);
+        long withLimits = addLimits(usual, old, successors);
         boolean mayBeSlow = 4 * deployment.slowestAnswer > deployment.timeout || isFaultFelt;
         endLeader(old, successor);
         if (isTransfer) {
@@ -196,7 +196,7 @@ final class StoreRun implements Program {
                 return;
             }
         }
-        if (!awaitLeaderAbove(token, heirs)) {
+        if (!awaitLeaderAbove(token, successors)) {
             return;
         }
         verdict.traits.add(isFaultFelt ? "failover beside a fault" : "failover after " + deployment.ending);
@@ -210,13 +210,13 @@ final class StoreRun implements Program {
     }
 
     /** Adds the waits that the manual names for a cluster in this state, before its leader ends. */
-    private long addLimits(long usual, Instance old, List<Instance> heirs) {
+    private long addLimits(long usual, Instance old, List<Instance> successors) {
         long bound = usual;
         if (endsInCrash() && isConnected()) {
-            if (deployment.isLeased && heirs.stream().anyMatch(each -> each.process.awaitsAnswer())) {
+            if (deployment.isLeased && successors.stream().anyMatch(each -> each.process.awaitsAnswer())) {
                 verdict.traits.add("limit: an open read may miss the last renewal");
                 bound = computeFailoverBound(old, false);
-            } else if (!deployment.isLeased && !heirs.stream().allMatch(views::getsHeartbeats)) {
+            } else if (!deployment.isLeased && !successors.stream().allMatch(views::getsHeartbeats)) {
                 verdict.traits.add("limit: an instance without heartbeats waits for the lease");
                 bound += withDrift(old.lease);
             }

@@ -173,7 +173,7 @@ class LiveRunTest {
                 .filter(run.simulation()::isUp)
                 .map(node -> run.simulation()
                         .kernel(node, "election", ElectionKernel.class)
-                        .configuration()
+                        .memberList()
                         .voters()
                         .toString())
                 .distinct()

@@ -70,7 +70,7 @@ record VariedElection(ToIntFunction<NodeId> priority, Predicate<NodeId> staggers
     private Program vary(Program program) {
         if (program instanceof LeaseStoreElectionProgram store) {
             return new LeaseStoreElectionProgram(
-                    store.settings().andThen(this::vary), store.register(), store.removed(), store.nomination());
+                    store.settings().andThen(this::vary), store.leaseStore(), store.removed(), store.nomination());
         }
         ElectionProgram majority = (ElectionProgram) program;
         return new ElectionProgram(majority.settings().andThen(this::vary), majority.removed(), majority.nomination());

@@ -4,7 +4,7 @@ import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
-import dev.regente.election.ring.ClassicRing;
+import dev.regente.election.nomination.ClassicRing;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
 

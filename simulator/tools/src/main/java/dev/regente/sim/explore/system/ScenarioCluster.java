@@ -1,14 +1,14 @@
 package dev.regente.sim.explore.system;
 
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.LeaseKernel;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.lease.kernel.LeaseKernel;
-import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.protocol.MemberList;
 import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.determinism.UserKernelChecks;
@@ -178,7 +178,7 @@ final class ScenarioCluster implements ExploredCluster {
     public List<PossibleRequest> listRequests(Object application, int node, NodeState state) {
         List<PossibleRequest> all = new ArrayList<>();
         if (confirms && scenario.changesMembers()) {
-            for (List<Configuration.Member> members : findNextMemberships(state)) {
+            for (List<MemberList.Member> members : findNextMemberships(state)) {
                 all.add(new PossibleRequest(new ElectionAsk.ChangeMembers(members), application));
             }
         } else if (confirms) {
@@ -196,14 +196,14 @@ final class ScenarioCluster implements ExploredCluster {
      * Returns the member lists that a leader may be asked to switch to. There is one list for each membership change in
      * the scenario that would alter the current voters. All nodes that are not voters in a list are observers.
      */
-    private List<List<Configuration.Member>> findNextMemberships(NodeState state) {
+    private List<List<MemberList.Member>> findNextMemberships(NodeState state) {
         if (((Value.Rec) state.kernel()).rec("tenure").num("token") == 0) {
             return List.of();
         }
         List<Value> records = new ArrayList<>(state.durable(TermRecord.STORE));
         state.pending().forEach(write -> records.add(write.record()));
-        Configuration present =
-                TermRecord.fromValue(records.get(records.size() - 1)).configuration();
+        MemberList present =
+                TermRecord.fromValue(records.get(records.size() - 1)).memberList();
         if (present == null) {
             // No membership is stored yet, so the first change only stores the initial voters.
             Roster first = MembershipOperator.initialRoster(scenario, nodes().get(0));
@@ -221,7 +221,7 @@ final class ScenarioCluster implements ExploredCluster {
                 .toList();
     }
 
-    private static Configuration.Member createMember(NodeId id, boolean votes, long identity) {
-        return new Configuration.Member(id, votes ? Roster.Role.VOTER : Roster.Role.OBSERVER, 0, "", identity);
+    private static MemberList.Member createMember(NodeId id, boolean votes, long identity) {
+        return new MemberList.Member(id, votes ? Roster.Role.VOTER : Roster.Role.OBSERVER, 0, "", identity);
     }
 }

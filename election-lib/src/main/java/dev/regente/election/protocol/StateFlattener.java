@@ -1,0 +1,124 @@
+package dev.regente.election.protocol;
+
+import dev.regente.election.kernel.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Flattens the saved state of a state machine, which is a tree of values, to a map from field paths to texts, so that
+ * two states can be compared line by line.
+ */
+public final class StateFlattener {
+    /** The maximum number of lines of a state; the rest is dropped. */
+    public static final int MAX_LINES = 400;
+
+    private static final int MAX_BYTES = 16;
+    private static final int MAX_TEXT = 200;
+
+    private final Map<String, String> lines = new TreeMap<>();
+
+    private StateFlattener() {}
+
+    /**
+     * Flattens a state to a map from field paths, such as {@code following.term}, to the texts of their values. In the
+     * result, {@code …} marks something that was cut off.
+     */
+    public static Map<String, String> flatten(Value state) {
+        return flatten("", state);
+    }
+
+    private static Map<String, String> flatten(String path, Value state) {
+        StateFlattener flat = new StateFlattener();
+        flat.addLines(path, state);
+        return flat.lines;
+    }
+
+    /**
+     * Returns the changes between two flattened states: each changed path with its new text, or with null if the path
+     * was removed.
+     */
+    public static Map<String, String> diff(Map<String, String> before, Map<String, String> after) {
+        Map<String, String> change = new TreeMap<>();
+        before.keySet().forEach(path -> {
+            if (!after.containsKey(path)) {
+                change.put(path, null);
+            }
+        });
+        after.forEach((path, text) -> {
+            if (!text.equals(before.get(path))) {
+                change.put(path, text);
+            }
+        });
+        return change;
+    }
+
+    /**
+     * Returns the changes between two saved states. This is fast if little has changed, because equal parts are not
+     * converted to text.
+     */
+    public static Map<String, String> diff(Value before, Value after) {
+        if (!(before instanceof Value.Rec old)
+                || !(after instanceof Value.Rec now)
+                || !old.fields().keySet().equals(now.fields().keySet())) {
+            return diff(flatten(before), flatten(after));
+        }
+        Map<String, String> change = new TreeMap<>();
+        now.fields().forEach((name, part) -> {
+            if (!part.equals(old.get(name))) {
+                change.putAll(diff(flatten(name, old.get(name)), flatten(name, part)));
+            }
+        });
+        return change;
+    }
+
+    private static String childPath(String path, String name) {
+        return path.isEmpty() ? name : path + "." + name;
+    }
+
+    private void addLines(String path, Value value) {
+        if (lines.size() >= MAX_LINES) {
+            lines.put("…", "more than " + MAX_LINES + " lines");
+        } else if (value instanceof Value.Rec rec && !rec.fields().isEmpty()) {
+            rec.fields().forEach((name, field) -> addLines(childPath(path, name), field));
+        } else if (value instanceof Value.Seq seq && !seq.items().isEmpty()) {
+            List<Value> items = seq.items();
+            if (fitsOnOneLine(items)) {
+                putLine(path, items.toString());
+            } else {
+                for (int i = 0; i < items.size() && lines.size() < MAX_LINES; i++) {
+                    addLines(path + "[" + i + "]", items.get(i));
+                }
+            }
+        } else if (value instanceof Value.Bytes bytes) {
+            putLine(path, formatHex(bytes));
+        } else {
+            putLine(path, value.toString());
+        }
+    }
+
+    private void putLine(String path, String text) {
+        lines.put(
+                path.isEmpty() ? "value" : path,
+                text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "… (" + text.length() + ")");
+    }
+
+    /** Returns whether a sequence is written on one line. */
+    private static boolean fitsOnOneLine(List<Value> items) {
+        for (Value item : items) {
+            if (!(item instanceof Value.Num) && !(item instanceof Value.Text)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static String formatHex(Value.Bytes bytes) {
+        byte[] content = bytes.toArray();
+        StringBuilder hex = new StringBuilder("0x");
+        for (int i = 0; i < Math.min(MAX_BYTES, content.length); i++) {
+            hex.append(Character.forDigit(content[i] >> 4 & 15, 16)).append(Character.forDigit(content[i] & 15, 16));
+        }
+        return content.length <= MAX_BYTES ? hex.toString() : hex + "… (" + content.length + " bytes)";
+    }
+}
