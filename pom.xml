@@ -98,7 +98,7 @@
     <jazzer.version>0.30.0</jazzer.version>
     <jetty.version>12.1.16</jetty.version>
     <jimfs.version>1.3.2</jimfs.version>
-    <jline.version>3.30.17</jline.version>
+    <jline.version>4.7.1</jline.version>
     <jqwik.version>1.9.3</jqwik.version>
     <mariadb.version>3.5.11</mariadb.version>
     <mysql-driver.version>26.10.0</mysql-driver.version>

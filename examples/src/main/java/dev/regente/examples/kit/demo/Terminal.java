@@ -73,9 +73,10 @@ public record Terminal(Input lines, PrintStream out) {
             var terminal = TerminalBuilder.builder()
                     .system(true)
                     .dumb(false)
+                    .graphemeCluster(false) // the query to the terminal would swallow input that was typed ahead
                     .providers(TerminalBuilder.PROP_PROVIDER_EXEC)
                     .build();
-            if (terminal.getWidth() == 0) {
+            if (terminal.getColumns() == 0) {
                 // Line editing does not work if the terminal's width is unknown.
                 terminal.close();
                 return Optional.empty();

@@ -67,9 +67,10 @@ public final class SystemTerminal implements Terminal {
             org.jline.terminal.Terminal terminal = TerminalBuilder.builder()
                     .system(true)
                     .dumb(false)
+                    .graphemeCluster(false) // the query to the terminal would swallow input that was typed ahead
                     .providers(TerminalBuilder.PROP_PROVIDER_EXEC)
                     .build();
-            if (terminal.getWidth() == 0) {
+            if (terminal.getColumns() == 0) {
                 // A terminal without a width cannot position the cursor.
                 terminal.close();
                 return null;
