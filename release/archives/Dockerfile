@@ -1,5 +1,5 @@
 # The image of every command: docker build -t regente:0.15.0-SNAPSHOT release/archives, after mvn -DskipTests package.
-FROM eclipse-temurin:21-jre
+FROM eclipse-temurin:25-jre
 RUN useradd --system --uid 10001 --create-home regente \
     && install -d -o regente -m 700 /var/lib/regente
 ADD target/regente-0.15.0-SNAPSHOT.tar.gz /opt/

@@ -115,7 +115,7 @@ class OperationsPageIT {
         }
         onAll((id, machine) -> machine.run(page.block("3. Start", 2)));
         Machine first = nodes.get(1);
-        first.run("systemd-analyze verify --man=no /lib/systemd/system/regente.service");
+        first.run("systemd-analyze verify --man=no /usr/lib/systemd/system/regente.service");
         first.run(page.block("4. Create the first manager", 1));
         for (int id : nodes.keySet()) {
             await("node " + id + " is ready", () -> ledger.isReady(id));
