@@ -39,7 +39,7 @@ goto fail
 set "java="
 for %%j in (java.exe) do set "java=%%~$PATH:j"
 if defined java goto java
-echo regente: no java was found: install a JDK 17 or later, and put its java on the PATH, or set JAVA_HOME>&2
+echo regente: no java was found: install a JDK 25 or later, and put its java on the PATH, or set JAVA_HOME>&2
 goto fail
 :java
 
@@ -56,8 +56,8 @@ del "%answer%"
 :known
 set "major=0"
 for /f "delims=." %%m in ("%version%") do set "major=%%m"
-if %major% GEQ 17 goto new
-echo regente: needs Java 17 or later, but "%java%" is %version%: set JAVA_HOME to a newer JDK>&2
+if %major% GEQ 25 goto new
+echo regente: needs Java 25 or later, but "%java%" is %version%: set JAVA_HOME to a newer JDK>&2
 goto fail
 :new
 
@@ -111,8 +111,8 @@ if not "%theirs:UseShenandoahGC=%"=="%theirs%" set "collector="
 
 rem in quotes, because a list of words would be cut at the equals sign too
 set common=%collector% -XX:-UsePerfData -Xshare:auto -XX:+UnlockDiagnosticVMOptions "-XX:ArchiveRelocationMode=0" -Xlog:disable
-rem SQLite is a native library, and newer versions of Java warn of those that nobody allowed
-if %major% GEQ 24 set common=%common% "--enable-native-access=ALL-UNNAMED"
+rem SQLite is a native library, and Java warns of those that nobody allowed
+set common=%common% "--enable-native-access=ALL-UNNAMED"
 set "kind=full"
 set "jars=%lib%\*"
 set "more="

@@ -15,14 +15,20 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # the tests build earlier releases from the history
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
+      - uses: actions/setup-node@v6
+        with:
+          node-version: '26'
       - uses: mamba-org/setup-micromamba@v2
       - name: Run all checks as root, which the tests of the operations pages need for their namespaces
         run: sudo --preserve-env env "PATH=$PATH" .ci/run
@@ -32,25 +38,27 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        java: ['17', '25']
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: '25'
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: mvn -B -ntp verify
       - if: runner.os != 'Windows'
         run: ./regente demo --auto --seconds 10
       - if: runner.os == 'Windows'
         run: .\regente.cmd demo --auto --seconds 10
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
-          name: reports-${{ matrix.os }}-${{ matrix.java }}
+          name: reports-${{ matrix.os }}
           path: '**/target/surefire-reports/*.txt'
       - name: Start it in both shells of Windows
         if: runner.os == 'Windows'

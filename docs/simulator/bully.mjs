@@ -1,4 +1,4 @@
-// The Bully algorithm as a program that speaks the protocol of kernel-protocol.md. With Node.js 18 or later:
+// The Bully algorithm as a program that speaks the protocol of kernel-protocol.md. With Node.js:
 //   regente sim run election.yaml --kernel "bully=node bully.mjs"
 import {createInterface} from 'node:readline';
 

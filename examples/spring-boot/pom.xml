@@ -17,7 +17,7 @@
   <name>Regente example for Spring Boot 4</name>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <regente.version>0.15.0-SNAPSHOT</regente.version>
   </properties>
 

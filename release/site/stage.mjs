@@ -84,8 +84,6 @@ function javadoc() {
     const directory = `${pages}/public/api/${name}`;
     fs.mkdirSync(directory, {recursive: true});
     execFileSync(process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/jar` : 'jar', ['xf', `${root}/${files}-javadoc.jar`], {cwd: directory});
-    // the style sheet of JDK 17 names this file, which that JDK does not write
-    write(`public/api/${name}/resources/fonts/dejavu.css`, '');
     return name;
   });
 }

@@ -18,7 +18,7 @@
   <description>Only tests; it is not published</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.0.13</version>
+    <version>3.5.16</version>
     <relativePath/>
   </parent>
 
@@ -18,11 +18,10 @@
   <description>Only tests; it is not published</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
     <!-- They start a JVM, and what they show does not depend on the version of Spring. -->
     <excludedGroups>kill</excludedGroups>
-    <maven-surefire-plugin.version>3.5.4</maven-surefire-plugin.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

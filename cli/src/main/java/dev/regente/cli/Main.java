@@ -139,20 +139,9 @@ public final class Main {
                 : args;
     }
 
-    /**
-     * Sets the system properties {@code stdout.encoding} and {@code sun.stdout.encoding} to the same value, so that all
-     * commands print in the same encoding. The first is Java's new name for the property, which some commands read; the
-     * second is the old name, which picocli (the command-line parser) reads.
-     *
-     * <p>An existing value is kept, because on Windows the console's encoding differs from the default charset. If
-     * neither property is set, as on Java 17 when the output goes to a file, the default charset is used.
-     */
+    /** Makes picocli, which reads only the property's former name, print in the encoding of the standard output. */
     static void setOutputEncodingProperties() {
-        String old = "sun.stdout.encoding";
-        String ofFiles = Charset.defaultCharset().name();
-        String encoding = System.getProperty("stdout.encoding", System.getProperty(old, ofFiles));
-        System.setProperty("stdout.encoding", encoding);
-        System.setProperty(old, encoding);
+        System.setProperty("sun.stdout.encoding", System.getProperty("stdout.encoding"));
     }
 
     /**

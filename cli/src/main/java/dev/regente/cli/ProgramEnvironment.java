@@ -11,9 +11,7 @@ final class ProgramEnvironment {
     private static final String COPY = "REGENTE_ENVIRONMENT_";
 
     /** The charset with which Java reads and writes variables. */
-    private static final Charset CHARSET = Runtime.version().feature() < 18
-            ? Charset.defaultCharset()
-            : Charset.forName(System.getProperty("sun.jnu.encoding"));
+    private static final Charset CHARSET = Charset.forName(System.getProperty("sun.jnu.encoding"));
 
     private ProgramEnvironment() {}
 

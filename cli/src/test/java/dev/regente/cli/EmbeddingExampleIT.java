@@ -188,7 +188,7 @@ class EmbeddingExampleIT {
                 errors,
                 errors,
                 "--release",
-                "17",
+                "25",
                 "-Xlint:all",
                 "-proc:none",
                 "-d",

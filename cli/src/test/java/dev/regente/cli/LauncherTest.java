@@ -76,17 +76,17 @@ class LauncherTest {
         Path current = dir.resolve("current");
         Map<String, String> environment = Map.of("JAVA_HOME", current.toString());
         String launcher = home.resolve("regente").toString();
-        for (String old : List.of("11.0.2", "1.8.0_301")) {
+        for (String old : List.of("24.0.2", "17.0.9", "1.8.0_301")) {
             Files.deleteIfExists(current);
             Files.createSymbolicLink(current, fakeJdk(old));
             assertThat(run(home, environment, launcher, "key")).satisfies(refused -> {
                 assertThat(refused.status()).isEqualTo(2);
                 assertThat(refused.out())
-                        .startsWith("regente: needs Java 17 or later, but ")
+                        .startsWith("regente: needs Java 25 or later, but ")
                         .contains(" is " + old);
             });
             Files.delete(current);
-            Files.createSymbolicLink(current, fakeJdk("17.0.9"));
+            Files.createSymbolicLink(current, fakeJdk("25.0.1"));
             assertThat(run(home, environment, launcher, "key").out())
                     .as("the student did what the message says")
                     .contains("dev.regente.cli.Main\nkey\n");
@@ -101,8 +101,8 @@ class LauncherTest {
         for (String version : List.of("25", "17", "25")) {
             Map<String, String> environment = Map.of(
                     "JAVA_HOME", shim.toString(), "CHOSEN", fakeJdk(version).toString());
-            assertThat(run(home, environment, "./regente", "node").out().contains("--enable-native-access"))
-                    .as("an option that only Java 24 and later get, on Java " + version)
+            assertThat(run(home, environment, "./regente", "node").out().contains("dev.regente.cli.Main"))
+                    .as("starts on Java " + version)
                     .isEqualTo(version.equals("25"));
         }
     }
@@ -113,8 +113,8 @@ class LauncherTest {
     @EnabledOnOs(OS.LINUX)
     void javaGetsLocaleThatWorks(String lang, String time) throws Exception {
         Programs.require("locale", "apt-get install libc-bin");
-        Path jdk = fakeJdk("21");
-        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Path jdk = fakeJdk("25");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\nlocale charmap\n");
         Map<String, String> environment = Map.of(
                 "JAVA_HOME",
@@ -136,7 +136,7 @@ class LauncherTest {
     @DisabledOnOs(OS.WINDOWS)
     void launcherFindsItsDirectoryFromAnywhere() throws Exception {
         Map<String, String> environment =
-                Map.of("JAVA_HOME", fakeJdk("21").toString(), "CDPATH", dir.resolve("my projects") + ":" + dir);
+                Map.of("JAVA_HOME", fakeJdk("25").toString(), "CDPATH", dir.resolve("my projects") + ":" + dir);
         Path link =
                 Files.createSymbolicLink(dir.resolve("link"), Path.of("my projects/" + ACCENT + " regente/regente"));
         for (String launcher : List.of("my projects/" + ACCENT + " regente/regente", link.toString(), "./link")) {
@@ -163,7 +163,7 @@ class LauncherTest {
     void languageOfEnvironmentIsPassedToJava(String lang, String messages, String all, String language)
             throws Exception {
         Map<String, String> environment =
-                Map.of("JAVA_HOME", fakeJdk("21").toString(), "LANG", lang, "LC_MESSAGES", messages, "LC_ALL", all);
+                Map.of("JAVA_HOME", fakeJdk("25").toString(), "LANG", lang, "LC_MESSAGES", messages, "LC_ALL", all);
         String command = run(home, environment, home.resolve("regente").toString(), "lab")
                 .out();
         assertThat(command.lines().filter(line -> line.startsWith("-Duser.language")))
@@ -174,7 +174,7 @@ class LauncherTest {
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void copiedCheckoutIsRebuiltOnlyIfASourceDiffers() throws Exception {
-        String java = fakeJdk("21").toString();
+        String java = fakeJdk("25").toString();
         Path maven = Files.writeString(dir.resolve("mvn"), "#!/bin/sh\necho '[ERROR] asked for'\nexit 1\n");
         Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwxr-xr-x"));
         Map<String, String> environment =
@@ -221,7 +221,7 @@ class LauncherTest {
                 FileTime.from(Instant.now().plusSeconds(60)));
         Map<String, String> environment = Map.of(
                 "JAVA_HOME",
-                fakeJdk("21").toString(),
+                fakeJdk("25").toString(),
                 "REGENTE_NO_BUILD",
                 "",
                 "REGENTE_WAIT",
@@ -240,7 +240,7 @@ class LauncherTest {
         Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwxr-xr-x"));
         Map<String, String> environment = Map.of(
                 "JAVA_HOME",
-                fakeJdk("21").toString(),
+                fakeJdk("25").toString(),
                 "REGENTE_NO_BUILD",
                 "",
                 "PATH",
@@ -250,7 +250,7 @@ class LauncherTest {
         Files.createFile(sources.resolve("Mine.java"));
         Files.createFile(home.resolve("cli/target/built"));
         Path archive = Files.createFile(
-                Files.createDirectories(home.resolve(".regente")).resolve("sim-21.jsa"));
+                Files.createDirectories(home.resolve(".regente")).resolve("sim-25.aot"));
         assertThat(run(home, environment, "./regente", "sim").out()).contains("dev.regente.cli.Main");
 
         assertThat(run(sources, Map.of(), change.split(" ")).status()).isZero();
@@ -278,7 +278,7 @@ class LauncherTest {
         Files.createFile(jar);
         Path launcher = Files.copy(home.resolve("regente"), bin.resolve("regente"), StandardCopyOption.COPY_ATTRIBUTES);
         Map<String, String> environment = Map.of(
-                "JAVA_HOME", fakeJdk("21").toString(), "REGENTE_NO_BUILD", "", "HOME", "/dev/null", "LC_ALL", "C");
+                "JAVA_HOME", fakeJdk("25").toString(), "REGENTE_NO_BUILD", "", "HOME", "/dev/null", "LC_ALL", "C");
         assertThat(run(dir, environment, launcher.toString(), "sim").out())
                 .contains("\n-Dregente.launcher=" + launcher.toRealPath() + "\n")
                 .endsWith("\n-cp\n" + archive.toRealPath() + "/lib/cli-1.jar\ndev.regente.cli.Main\nsim\n");
@@ -296,7 +296,7 @@ class LauncherTest {
         Path jdk = dir.resolve("jdk (x86)!");
         // it is never run: the launcher prints its command line
         Files.createFile(Files.createDirectories(jdk.resolve("bin")).resolve("java.exe"));
-        Files.writeString(jdk.resolve("release"), "IMPLEMENTOR=\"x\"\r\nJAVA_VERSION=\"21.0.2\"\r\n");
+        Files.writeString(jdk.resolve("release"), "IMPLEMENTOR=\"x\"\r\nJAVA_VERSION=\"25.0.2\"\r\n");
         String home = (OS.WINDOWS.isCurrentOs() ? "" : "Z:") + jdk.toString().replace('/', '\\');
         List<String> command = new ArrayList<>(List.of("cmd", "/c", "regente.cmd", "sim", "run", "x y!"));
         if (!OS.WINDOWS.isCurrentOs()) {
@@ -341,11 +341,11 @@ class LauncherTest {
 
     /** The mkdir of uutils can report success although another process has just created the folder. */
     @ParameterizedTest
-    @CsvSource({"lock, waits, built", "full-21.jsa.making, dev.regente.cli.Main, trained"})
+    @CsvSource({"lock, waits, built", "full-25.jsa.making, dev.regente.cli.Main, trained"})
     @DisabledOnOs(OS.WINDOWS)
     void lockOfAnotherProcessHoldsEvenIfMkdirSucceeds(String lock, String expected, String work) throws Exception {
-        Path jdk = fakeJdk("21");
-        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Path jdk = fakeJdk("25");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\n: >trained\n");
         Map<String, String> tools = Map.of("mkdir", ":", "mvn", ": >built; exit 1", "sleep", "echo waits; kill $PPID");
         for (Map.Entry<String, String> tool : tools.entrySet()) {
@@ -388,7 +388,7 @@ class LauncherTest {
         String ended = String.valueOf(Integer.MAX_VALUE);
         Files.writeString(Files.createDirectories(home.resolve(".regente/lock")).resolve("pid"), ended + "\n");
         Map<String, String> environment = Map.of(
-                "JAVA_HOME", fakeJdk("21") + "",
+                "JAVA_HOME", fakeJdk("25") + "",
                 "REGENTE_NO_BUILD", "",
                 "ENDED", ended,
                 "OTHER", ProcessHandle.current().pid() + "",
@@ -403,15 +403,15 @@ class LauncherTest {
     @CsvSource({"':', true", "'touch \"$1\"', false", "'mkdir -p \"${1%.making}.old.making\"', false"})
     @DisabledOnOs(OS.WINDOWS)
     void staleLockOfTheArchiveIsDeletedByOnlyOneStart(String otherStart, boolean trains) throws Exception {
-        Path jdk = fakeJdk("21");
-        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Path jdk = fakeJdk("25");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\n: >trained\n");
         Path find = Files.writeString(
                 dir.resolve("find"),
                 "#!/bin/sh\nPATH=${PATH#*:}; find \"$@\"; case $1 in *.making) " + otherStart + " ;; esac\n");
         Files.setPosixFilePermissions(find, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.createFile(home.resolve("cli/target/built"));
-        Path lock = Files.createDirectories(home.resolve(".regente/full-21.jsa.making"));
+        Path lock = Files.createDirectories(home.resolve(".regente/full-25.jsa.making"));
         Files.setLastModifiedTime(lock, FileTime.fromMillis(0));
         Map<String, String> environment = Map.of(
                 "JAVA_HOME",
@@ -436,7 +436,7 @@ class LauncherTest {
         Files.setPosixFilePermissions(sleep, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.createDirectories(home.resolve(".regente/lock"));
         Map<String, String> environment = Map.of(
-                "JAVA_HOME", fakeJdk("21") + "", "REGENTE_NO_BUILD", "", "PATH", dir + ":" + System.getenv("PATH"));
+                "JAVA_HOME", fakeJdk("25") + "", "REGENTE_NO_BUILD", "", "PATH", dir + ":" + System.getenv("PATH"));
 
         assertThat(run(home, environment, "./regente", "key").out())
                 .containsOnlyOnce("If none is running, delete ")
@@ -450,12 +450,12 @@ class LauncherTest {
         Path bin = Files.createDirectories(dir.resolve("installed/bin"));
         Files.createFile(Files.createDirectories(dir.resolve("installed/lib")).resolve("cli-1.jar"));
         Path launcher = Files.copy(home.resolve("regente"), bin.resolve("regente"), StandardCopyOption.COPY_ATTRIBUTES);
-        Path jdk = fakeJdk("21");
+        Path jdk = fakeJdk("25");
         Path go = dir.resolve("go");
         Files.writeString(jdk.resolve("bin/java"), """
                 #!/bin/sh
                 case "$*" in
-                    -version) echo 'openjdk version "21"' >&2 ;;
+                    -version) echo 'openjdk version "25"' >&2 ;;
                     *" train "*)
                         until [ -e '%s' ]; do sleep 0.1; done
                         for word; do case $word in -XX:ArchiveClassesAtExit=*) echo >"${word#*=}" ;; esac; done ;;
@@ -469,7 +469,7 @@ class LauncherTest {
                 .startsWith("runs ")
                 .doesNotContain("SharedArchiveFile");
         Files.createFile(go);
-        String archive = cache + "/regente/*/full-21.jsa";
+        String archive = cache + "/regente/*/full-25.jsa";
         run(dir, environment, "sh", "-c", "until [ -e " + archive + " ]; do sleep 0.1; done");
         assertThat(run(dir, environment, launcher.toString(), "key").out()).contains("-XX:SharedArchiveFile=" + cache);
     }
@@ -493,15 +493,6 @@ class LauncherTest {
                 .isEqualTo(isUsed);
     }
 
-    @ParameterizedTest
-    @CsvSource({"-Xlog:gc:file=gc.log", "-verbose:gc", "-XX:VMOptionsFile=options"})
-    @DisabledOnOs(OS.WINDOWS)
-    void beforeJava25TheCacheStaysBesideALogOrAFileOfOptions(String options) throws Exception {
-        Files.createFile(Files.createDirectories(home.resolve(".regente")).resolve("node-21.jsa"));
-        Map<String, String> environment = Map.of("JAVA_HOME", fakeJdk("21").toString(), "JAVA_TOOL_OPTIONS", options);
-        assertThat(run(home, environment, "./regente", "node").out()).contains("-XX:SharedArchiveFile=");
-    }
-
     @Test
     @Tag("slow")
     @EnabledOnOs(OS.LINUX)
@@ -514,8 +505,8 @@ class LauncherTest {
                 "--install",
                 "-s",
                 tools.toString());
-        Path jdk = fakeJdk("21");
-        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Path jdk = fakeJdk("25");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(jdk.resolve("bin/java"), """
                 #!/bin/sh
                 for part in $(seq 99); do eval "echo \\$REGENTE_ENVIRONMENT_$part"; done | base64 -d
@@ -536,7 +527,7 @@ class LauncherTest {
     @CsvSource({"server, true", "node, true", "atm, true", "sim, false", "sales, false"})
     @DisabledOnOs(OS.WINDOWS)
     void serversEndWithoutMemory(String command, boolean ends) throws Exception {
-        Map<String, String> environment = Map.of("JAVA_HOME", fakeJdk("21").toString());
+        Map<String, String> environment = Map.of("JAVA_HOME", fakeJdk("25").toString());
         String line = run(home, environment, home.resolve("regente").toString(), command)
                 .out();
         assertThat(line.lines().anyMatch("-XX:+ExitOnOutOfMemoryError"::equals)).isEqualTo(ends);

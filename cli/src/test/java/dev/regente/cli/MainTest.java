@@ -8,7 +8,6 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URISyntaxException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +25,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Tag("jdk")
 class MainTest {
     @TempDir
     Path folder;
@@ -113,8 +110,9 @@ class MainTest {
     @TestFactory
     Stream<DynamicTest> everyCommandExistsAndHasHelp() {
         return Main.COMMANDS.stream()
-                .map(command -> DynamicTest.dynamicTest(command.name(), () -> assertThat(run(command.name(), "--help"))
-                        .isZero()));
+                .map(command -> DynamicTest.dynamicTest(
+                        command.name(),
+                        () -> assertThat(run(command.name(), "--help")).isZero()));
     }
 
     @Test
@@ -129,8 +127,9 @@ class MainTest {
         String help = sim.getUsageMessage(CommandLine.Help.Ansi.OFF);
 
         assertThat(help).containsSubsequence("Run and watch:", "  run ", "Experiments:", "  sweep ");
-        assertThat(help.lines().filter(line -> line.matches("  [a-z].*")).map(line -> line.strip()
-                        .split(" ", 2)[0]))
+        assertThat(help.lines()
+                        .filter(line -> line.matches("  [a-z].*"))
+                        .map(line -> line.strip().split(" ", 2)[0]))
                 .containsExactlyInAnyOrderElementsOf(sim.getSubcommands().keySet());
         assertThat(help.lines()).allMatch(line -> line.length() <= 80);
     }
@@ -224,17 +223,13 @@ class MainTest {
         assertThat(process.exitValue()).isEqualTo(70);
     }
 
-    /** Java 17 names it only for a console: a file would get question marks for ticks and crosses. */
+    /** On Windows, the console's encoding differs from the default charset. */
     @Test
     void encodingOfOutputHasBothNames() {
         String today = System.getProperty("stdout.encoding");
         String old = System.getProperty("sun.stdout.encoding");
         try {
-            System.clearProperty("stdout.encoding");
-            System.clearProperty("sun.stdout.encoding");
-            assertThat(outputEncodings()).containsOnly(Charset.defaultCharset().name());
-            System.clearProperty("stdout.encoding");
-            System.setProperty("sun.stdout.encoding", "IBM850");
+            System.setProperty("stdout.encoding", "IBM850");
             assertThat(outputEncodings()).containsOnly("IBM850");
         } finally {
             restore("stdout.encoding", today);

@@ -156,8 +156,11 @@ class NodeCommandIT {
                                 "--messages"))
                 .listener((id, line) -> lines.add(id + ": " + line.substring(line.indexOf(' ') + 1)))) {
             nodes.startAll();
-            Await.await("a vote at both ends", () -> Stream.of("1: ", "2: ").allMatch(end -> lines.stream()
-                    .anyMatch(line -> line.matches(end + "[12] -> [12] GRANTED term=\\d+"))));
+            Await.await(
+                    "a vote at both ends",
+                    () -> Stream.of("1: ", "2: ")
+                            .allMatch(end -> lines.stream()
+                                    .anyMatch(line -> line.matches(end + "[12] -> [12] GRANTED term=\\d+"))));
         }
         assertThat(lines).noneMatch(line -> line.contains("HEARTBEAT"));
     }

@@ -78,11 +78,12 @@ class ReferenceTest {
     /** A longer label does not fit beside the command's name, and the help breaks it in the middle of a word. */
     @Test
     void labelsFitALineOfTheHelp() {
-        assertThat(Commands.byName().entrySet()).allSatisfy(command -> assertThat(
-                        command.getValue().getCommandSpec().args())
-                .extracting(argument ->
-                        "Usage: " + command.getKey() + " [" + label(argument).replaceAll("[`\\\\]", "") + "]")
-                .allMatch(line -> line.length() <= 80));
+        assertThat(Commands.byName().entrySet())
+                .allSatisfy(command -> assertThat(
+                                command.getValue().getCommandSpec().args())
+                        .extracting(argument -> "Usage: " + command.getKey() + " ["
+                                + label(argument).replaceAll("[`\\\\]", "") + "]")
+                        .allMatch(line -> line.length() <= 80));
     }
 
     private static String label(ArgSpec argument) {

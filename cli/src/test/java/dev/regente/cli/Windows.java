@@ -72,7 +72,7 @@ final class Windows {
         this.prefix = prefix;
         Programs.require("wine", INSTALLATION);
         Path cache = Path.of(System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache"));
-        Path programs = cache.resolve("regente/windows");
+        Path programs = cache.resolve("regente/windows-25");
         if (!Files.isDirectory(programs)) {
             Programs.skipOrFail("there is no Windows JDK in " + programs + ". To run this test: " + INSTALLATION);
         }

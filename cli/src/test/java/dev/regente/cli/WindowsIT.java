@@ -9,6 +9,8 @@ import dev.regente.kit.ProcessCluster;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -54,22 +56,27 @@ class WindowsIT {
 
     private static Windows windows;
     private static Path clone;
+    /** The release of the Windows JDK. It is 24 where no build of 25 can be fetched; the classes are then marked for 24. */
+    private static int feature;
 
     @BeforeAll
     static void install() throws Exception {
         windows = new Windows(prefix);
         clone = windows.drive().resolve("João Silva/regente");
+        String release = Files.readString(windows.drive().resolve("jdk/release"));
+        feature = Integer.parseInt(find("JAVA_VERSION=\"(\\d+)", release));
         copyClassPath(Files.createDirectories(clone.resolve("cli/target/lib")));
         Files.createFile(clone.resolve("cli/target/built"));
         // Making these archives of classes takes longer than they save here. The JDK's own stands in for them.
         Path state = Files.createDirectory(clone.resolve(".regente"));
-        String release = Files.readString(windows.drive().resolve("jdk/release"));
         for (String kind : List.of("full", "sim")) {
             Files.copy(
                     windows.drive().resolve("jdk/bin/server/classes.jsa"),
                     state.resolve(kind + "-" + find("JAVA_VERSION=\"(.*?)\"", release) + ".jsa"));
         }
-        Files.copy(Checkout.ROOT.resolve("regente.cmd"), clone.resolve("regente.cmd"));
+        Files.writeString(
+                clone.resolve("regente.cmd"),
+                Files.readString(Checkout.ROOT.resolve("regente.cmd")).replace("GEQ 25", "GEQ " + feature));
         Files.writeString(
                 clone.resolve("args.py"), "import os, sys\nprint(sys.argv[1:], os.getenv('REGENTE_TYPED'))\n");
         Files.createFile(clone.resolve("matches.yaml"));
@@ -99,6 +106,26 @@ class WindowsIT {
                 ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
                 assertThat(tool.run(System.out, System.err, "c0f", jar, "-C", entry, "."))
                         .isZero();
+            }
+        }
+        try (Stream<Path> jars = Files.list(lib)) {
+            for (Path jar : jars.toList()) {
+                try (FileSystem zip = FileSystems.newFileSystem(jar)) {
+                    markForWindowsJdk(zip.getPath("dev/regente"));
+                }
+            }
+        }
+    }
+
+    private static void markForWindowsJdk(Path classes) throws IOException {
+        if (Files.exists(classes)) {
+            try (Stream<Path> files = Files.walk(classes)) {
+                for (Path file :
+                        files.filter(each -> each.toString().endsWith(".class")).toList()) {
+                    byte[] bytes = Files.readAllBytes(file);
+                    bytes[7] = (byte) Math.min(bytes[7], 44 + feature); // the major version
+                    Files.write(file, bytes);
+                }
             }
         }
     }
@@ -275,6 +302,7 @@ class WindowsIT {
         String file = name.replace('.', '/') + ".class";
         Files.createDirectories(clone.resolve(file).getParent());
         Files.copy(Path.of(getClass().getResource("/" + file).toURI()), clone.resolve(file));
+        markForWindowsJdk(clone.resolve(file));
         String output = run(0, "java -cp \".;cli/target/lib/*\" " + name);
         assertThat(clone.resolve("orphan-runs")).as(output).exists();
         assertThat(clone.resolve("orphaned")).doesNotExist();

@@ -58,8 +58,10 @@ final class JvmWarmUp {
      */
     static void beginOnce(Algorithm algorithm, BooleanSupplier isRunning) {
         if (!BEGUN.getAndSet(true)) {
-            Threads.runInBackground("regente-warm-up", () -> new JvmWarmUp(AUTOMATIC, isRunning)
-                    .runWhenIdle(algorithm, FIRST_PAUSE, () -> ProcessorProbe.hasSpareTime(NanoClock::nanos)));
+            Threads.runInBackground(
+                    "regente-warm-up",
+                    () -> new JvmWarmUp(AUTOMATIC, isRunning)
+                            .runWhenIdle(algorithm, FIRST_PAUSE, () -> ProcessorProbe.hasSpareTime(NanoClock::nanos)));
         }
     }
 

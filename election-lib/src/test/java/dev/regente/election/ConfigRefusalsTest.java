@@ -39,10 +39,12 @@ class ConfigRefusalsTest {
     Stream<DynamicTest> invalidMemberListIsRejectedWithExactMessage() {
         return Stream.of(times(), preemptions(), places(), peers(), others())
                 .flatMap(rows -> rows)
-                .map(row -> DynamicTest.dynamicTest(row.message(), () -> assertThatThrownBy(
-                                () -> row.change().apply(valid()).build())
-                        .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessage(row.message())));
+                .map(row -> DynamicTest.dynamicTest(
+                        row.message(),
+                        () -> assertThatThrownBy(
+                                        () -> row.change().apply(valid()).build())
+                                .isInstanceOf(IllegalArgumentException.class)
+                                .hasMessage(row.message())));
     }
 
     private static Stream<Row> times() {
@@ -61,8 +63,9 @@ class ConfigRefusalsTest {
                 row(
                         "the lease must be greater than 0 and at most an hour, not 3600001 ms",
                         b -> b.lease(ms(3_600_001))),
-                row("the timeout (199 ms) must be at least twice the heartbeat (100 ms)", b -> b.timeout(ms(199))
-                        .lease(ms(1000))),
+                row(
+                        "the timeout (199 ms) must be at least twice the heartbeat (100 ms)",
+                        b -> b.timeout(ms(199)).lease(ms(1000))),
                 row("the lease (300 ms) must be longer than three heartbeats (100 ms each)", b -> b.lease(ms(300))),
                 row(
                         "the lease (600 ms) must be longer than three heartbeats (200 ms each)",
@@ -127,16 +130,21 @@ class ConfigRefusalsTest {
                 row("node 7 is not among the peers [1, 2, 3]: list this node too", b -> b.node(7)),
                 row("node 1 is listed twice", b -> b.peers("1=127.0.0.1:9")),
                 row("node 2 is listed twice", b -> named("orders").peers("1=a:1,2=b:1,2=c:1")),
-                row("nodes 1 and 2 have the same address, a:7101: each node needs its own", b -> named("orders")
-                        .peers("1=a:7101,2=a:7101")),
-                row("the port of node 2 is 0: give the port on which that node listens", b -> named("orders")
-                        .peers("1=a:7101,2=b:0")),
-                row("'2' is not a peer like 1=127.0.0.1:7101 (several are separated by commas)", b -> named("orders")
-                        .peers("1=a:1,2")),
-                row("'b' is not an address like 127.0.0.1:7101", b -> named("orders")
-                        .peers(Map.of(1, "b"))),
-                row("'king' is not a role: voter, witness or observer", b -> named("orders")
-                        .peers("1=a:1/king")),
+                row(
+                        "nodes 1 and 2 have the same address, a:7101: each node needs its own",
+                        b -> named("orders").peers("1=a:7101,2=a:7101")),
+                row(
+                        "the port of node 2 is 0: give the port on which that node listens",
+                        b -> named("orders").peers("1=a:7101,2=b:0")),
+                row(
+                        "'2' is not a peer like 1=127.0.0.1:7101 (several are separated by commas)",
+                        b -> named("orders").peers("1=a:1,2")),
+                row(
+                        "'b' is not an address like 127.0.0.1:7101",
+                        b -> named("orders").peers(Map.of(1, "b"))),
+                row(
+                        "'king' is not a role: voter, witness or observer",
+                        b -> named("orders").peers("1=a:1/king")),
                 row(
                         "'high' in '1=a:1/priority=high' is not a priority: use a whole number or 'never'",
                         b -> named("orders").peers("1=a:1/priority=high")),
@@ -155,13 +163,15 @@ class ConfigRefusalsTest {
 
     private static Stream<Row> others() {
         return Stream.of(
-                row("a cluster name has 1 to 64 characters, none of them a control character", b -> named("")
-                        .peers(PEERS)),
+                row(
+                        "a cluster name has 1 to 64 characters, none of them a control character",
+                        b -> named("").peers(PEERS)),
                 row(
                         "a cluster name has 1 to 64 characters, none of them a control character",
                         b -> named("x".repeat(65)).peers(PEERS)),
-                row("a cluster name has 1 to 64 characters, none of them a control character", b -> named("a\nb")
-                        .peers(PEERS)),
+                row(
+                        "a cluster name has 1 to 64 characters, none of them a control character",
+                        b -> named("a\nb").peers(PEERS)),
                 row(
                         "an attachment's name has 1 to 20 lower-case letters, digits and hyphens and is not 'election';"
                                 + " this one is 'Bad Name'",

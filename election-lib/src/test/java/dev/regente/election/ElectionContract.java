@@ -78,9 +78,11 @@ public abstract class ElectionContract {
         // the number is free again
         Election third = start(builder());
         assertThat(third.config().self()).hasToString("n1");
-        awaitState(third, it -> it.leadership()
-                .leader()
-                .equals(Optional.of(second.config().self())));
+        awaitState(
+                third,
+                it -> it.leadership()
+                        .leader()
+                        .equals(Optional.of(second.config().self())));
     }
 
     /** Without connections between the candidates the database alone decides. */
@@ -228,9 +230,11 @@ public abstract class ElectionContract {
             Election first = start(closed);
             awaitState(first, Election::isLeader);
             Election second = start(builder());
-            awaitState(second, it -> it.leadership()
-                    .leader()
-                    .equals(Optional.of(first.config().self())));
+            awaitState(
+                    second,
+                    it -> it.leadership()
+                            .leader()
+                            .equals(Optional.of(first.config().self())));
             assertThat(database.count(COUNT_CANDIDATES + " AND candidate = 1 AND address IS NULL"))
                     .isEqualTo(1);
             first.close();

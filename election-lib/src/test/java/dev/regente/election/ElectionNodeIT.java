@@ -186,9 +186,10 @@ class ElectionNodeIT {
             start(id);
             open(id, names);
         }
-        awaitAgreement(names, List.of(1, 2, 3)).forEach((name, now) -> assertThat(now.term())
-                .as(name)
-                .isGreaterThan(highest.get(name).term()));
+        awaitAgreement(names, List.of(1, 2, 3))
+                .forEach((name, now) -> assertThat(now.term())
+                        .as(name)
+                        .isGreaterThan(highest.get(name).term()));
     }
 
     @Test
@@ -204,8 +205,9 @@ class ElectionNodeIT {
         int target = old % 3 + 1;
         // the other nodes may know a leader before its own callback runs
         await(
-                () -> names.stream().allMatch(name -> calls.get("n" + number(leaders.get(name)) + " " + name)
-                        .contains("elected " + leaders.get(name).term())),
+                () -> names.stream()
+                        .allMatch(name -> calls.get("n" + number(leaders.get(name)) + " " + name)
+                                .contains("elected " + leaders.get(name).term())),
                 () -> "not all leaders were told: " + calls);
         Map<String, List<String>> before = new TreeMap<>();
         calls.forEach((name, all) -> before.put(name, List.copyOf(all)));

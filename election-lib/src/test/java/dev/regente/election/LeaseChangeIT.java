@@ -73,9 +73,11 @@ class LeaseChangeIT {
         awaitAll();
         for (int seconds : new int[] {3, 1}) {
             for (int id = 3; id >= 1; id--) {
-                start(id, b -> b.algorithm(algorithm)
-                        .lease(Duration.ofSeconds(seconds))
-                        .maxClockDriftPpm(seconds * 20_000L));
+                start(
+                        id,
+                        b -> b.algorithm(algorithm)
+                                .lease(Duration.ofSeconds(seconds))
+                                .maxClockDriftPpm(seconds * 20_000L));
                 awaitAll();
             }
         }
@@ -89,9 +91,11 @@ class LeaseChangeIT {
         isNamed = named;
         Election leader = start(3, b -> b.lease(Duration.ofHours(1)));
         for (int id = 1; id <= 2; id++) {
-            start(id, b -> b.lease(Duration.ofMinutes(10))
-                    .maxClockDriftPpm(driftPpm)
-                    .priority(ElectionBuilder.NEVER));
+            start(
+                    id,
+                    b -> b.lease(Duration.ofMinutes(10))
+                            .maxClockDriftPpm(driftPpm)
+                            .priority(ElectionBuilder.NEVER));
         }
         awaitState(leader, Election::isLeader);
 
@@ -120,9 +124,11 @@ class LeaseChangeIT {
 
     @Test
     void leaseThatIsTooShortForTheHeartbeatOfAPeerIsRefusedOnBothSides() throws Exception {
-        start(1, b -> b.heartbeat(Duration.ofSeconds(1))
-                .timeout(Duration.ofSeconds(5))
-                .lease(Duration.ofSeconds(5)));
+        start(
+                1,
+                b -> b.heartbeat(Duration.ofSeconds(1))
+                        .timeout(Duration.ofSeconds(5))
+                        .lease(Duration.ofSeconds(5)));
         start(2, b -> b);
 
         for (Election each : elections.values()) {

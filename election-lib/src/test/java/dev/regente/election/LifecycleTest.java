@@ -108,8 +108,9 @@ class LifecycleTest {
                         SingleNode.builder("twice").data(directory).build().start();
                 Election second = SingleNode.builder("twice").data(directory).build()) {
             assertThatThrownBy(second::start)
-                    .isInstanceOfSatisfying(ElectionStartException.class, e -> assertThat(e.isTemporary())
-                            .isTrue());
+                    .isInstanceOfSatisfying(
+                            ElectionStartException.class,
+                            e -> assertThat(e.isTemporary()).isTrue());
             assertThat(second.explain().key()).isEqualTo("not-started");
             first.stop();
             assertThat(second.start().awaitLeader(LONG).self()).isTrue();

@@ -116,15 +116,18 @@ class NamedElectionsDeploymentIT {
     void everyNodeKnowsTheServiceOfTheLeader() throws Exception {
         startAll(3);
         for (Election each : openEverywhere()) {
-            awaitState(each, election -> election.leaderService()
-                    .map(Service::address)
-                    .equals(Optional.of("https://"
-                            + election.leadership()
-                                    .leader()
-                                    .map(NodeId::toString)
-                                    .orElse(""))));
-            assertThat(each.services().values()).hasSize(3).allMatch(service -> service.labels()
-                    .equals(Map.of("zone", "z".repeat(800))));
+            awaitState(
+                    each,
+                    election -> election.leaderService()
+                            .map(Service::address)
+                            .equals(Optional.of("https://"
+                                    + election.leadership()
+                                            .leader()
+                                            .map(NodeId::toString)
+                                            .orElse(""))));
+            assertThat(each.services().values())
+                    .hasSize(3)
+                    .allMatch(service -> service.labels().equals(Map.of("zone", "z".repeat(800))));
         }
     }
 

@@ -72,13 +72,15 @@ class PausedLeaderIT {
     @ParameterizedTest
     @EnumSource(Algorithm.class)
     void successorWaitsNeitherForTheTaskNorForATimeoutAboveTheLease(Algorithm algorithm) throws Exception {
-        start(2, builder -> builder.algorithm(algorithm)
-                .timeout(Duration.ofHours(1))
-                .lease(Duration.ofSeconds(2))
-                .whileLeader(lead -> {
-                    lead.onStop(mayEnd::acquireUninterruptibly);
-                    workToken.complete(lead.token());
-                }));
+        start(
+                2,
+                builder -> builder.algorithm(algorithm)
+                        .timeout(Duration.ofHours(1))
+                        .lease(Duration.ofSeconds(2))
+                        .whileLeader(lead -> {
+                            lead.onStop(mayEnd::acquireUninterruptibly);
+                            workToken.complete(lead.token());
+                        }));
         await(() -> workToken.isDone() && leaderByToken.containsKey(workToken.get()));
         long token = workToken.get();
         int leaderId = leaderByToken.get(token);
@@ -96,15 +98,17 @@ class PausedLeaderIT {
     void pausesThatDeposeAPreferredLeaderAreMeasuredExplainedAndDelayItsReturn() throws Exception {
         List<String> pausedThreads = new CopyOnWriteArrayList<>();
         try (CapturedLog log = new CapturedLog(ElectionDriver.class, "LOG")) {
-            start(3, builder -> builder.preemption(Preemption.afterStable(Duration.ofMillis(700)))
-                    .metrics(new ElectionMetrics() {
-                        @Override
-                        public void paused(long nanos) {
-                            if (nanos > 250_000_000) {
-                                pausedThreads.add(Thread.currentThread().getName());
-                            }
-                        }
-                    }));
+            start(
+                    3,
+                    builder -> builder.preemption(Preemption.afterStable(Duration.ofMillis(700)))
+                            .metrics(new ElectionMetrics() {
+                                @Override
+                                public void paused(long nanos) {
+                                    if (nanos > 250_000_000) {
+                                        pausedThreads.add(Thread.currentThread().getName());
+                                    }
+                                }
+                            }));
             AwaitElection.awaitVoters(nodes);
             Election preferred = nodes.get(2);
             // Three rounds suffice, unless a pause of the machine outlasts the wait or the memory of the pauses.

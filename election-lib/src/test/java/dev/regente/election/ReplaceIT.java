@@ -85,9 +85,10 @@ class ReplaceIT {
     private static void awaitLeader(List<Election> nodes) throws Exception {
         await(
                 () -> nodes.stream().anyMatch(Election::isLeader)
-                        && nodes.stream().allMatch(each -> each.leadership()
-                                .leader()
-                                .equals(nodes.get(0).leadership().leader())),
+                        && nodes.stream()
+                                .allMatch(each -> each.leadership()
+                                        .leader()
+                                        .equals(nodes.get(0).leadership().leader())),
                 () -> nodes.stream().map(Election::explain).toList().toString());
     }
 

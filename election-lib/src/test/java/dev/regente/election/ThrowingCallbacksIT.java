@@ -25,8 +25,9 @@ class ThrowingCallbacksIT {
             "eligibleWhen", "whileLeader", "onElected", "onRevoked", "onLeaderChanged", "listener", "trace", "metrics");
 
     static Stream<Arguments> failures() {
-        return CALLBACKS.stream().sorted().flatMap(name -> Stream.of(Failures.DEFECT, Failures.NO_CLASS)
-                .map(kind -> Arguments.of(name, kind)));
+        return CALLBACKS.stream()
+                .sorted()
+                .flatMap(name -> Stream.of(Failures.DEFECT, Failures.NO_CLASS).map(kind -> Arguments.of(name, kind)));
     }
 
     @ParameterizedTest

@@ -167,9 +167,11 @@ class TransferIT {
         start(Confirmation.DATABASE, node -> node.lease(Duration.ofSeconds(3)));
         Election cutOff = nodes.get(2);
         outages.put(3, outage);
-        awaitState(cutOff, node -> Health.whyNotReady(node)
-                .filter(why -> why.startsWith("This node follows"))
-                .isPresent());
+        awaitState(
+                cutOff,
+                node -> Health.whyNotReady(node)
+                        .filter(why -> why.startsWith("This node follows"))
+                        .isPresent());
         assertThat(Health.whyNotReady(cutOff).orElseThrow())
                 .contains("It is not a candidate: it cannot use its lease store.")
                 .contains(outage == Outage.HANGS ? "has not answered" : "connection refused");

@@ -125,11 +125,13 @@ final class WatchedCluster implements AutoCloseable {
         long before = leads.stream().mapToLong(Lead::token).max().orElse(0);
         await(
                 () -> {
-                    nodes.values().stream().filter(Election::isLeader).forEach(leader -> leader.control()
-                            .request(new ElectionRequest.TermFloor(before)));
-                    return nodes.values().stream().anyMatch(node -> node.lead()
-                            .filter(lead -> lead.token() > before)
-                            .isPresent());
+                    nodes.values().stream()
+                            .filter(Election::isLeader)
+                            .forEach(leader -> leader.control().request(new ElectionRequest.TermFloor(before)));
+                    return nodes.values().stream()
+                            .anyMatch(node -> node.lead()
+                                    .filter(lead -> lead.token() > before)
+                                    .isPresent());
                 },
                 this::explain);
     }

@@ -214,16 +214,15 @@ class WhileLeaderIT {
         Election leader = nodes.get(first);
         awaitRenewal(leader);
         AwaitElection.awaitSuccessor(leader, 0);
-        CompletableFuture<?> call =
-                switch (ending) {
-                    case CLOSE -> CompletableFuture.runAsync(leader::close, task -> new Thread(task).start());
-                    case HAND_OFF -> leader.handOff(0);
-                    case STEP_DOWN -> CompletableFuture.runAsync(() -> leader.stepDown(NO_LIMIT), Runnable::run);
-                    case PREEMPTION -> {
-                        start(kind, 3, preemption);
-                        yield CompletableFuture.completedFuture(null);
-                    }
-                };
+        CompletableFuture<?> call = switch (ending) {
+            case CLOSE -> CompletableFuture.runAsync(leader::close, task -> new Thread(task).start());
+            case HAND_OFF -> leader.handOff(0);
+            case STEP_DOWN -> CompletableFuture.runAsync(() -> leader.stepDown(NO_LIMIT), Runnable::run);
+            case PREEMPTION -> {
+                start(kind, 3, preemption);
+                yield CompletableFuture.completedFuture(null);
+            }
+        };
         await(() -> work.size() > 1, () -> work);
         awaitRenewal(leader);
         assertThat(work).containsExactly(first + " begins", first + " is interrupted");
@@ -541,8 +540,8 @@ class WhileLeaderIT {
     void failingTaskStepsDownWithAGrowingBackOffAndOneThatReturnsDoesNot() throws Exception {
         List<Long> began = new CopyOnWriteArrayList<>();
         List<RevokeReason> reasons = new CopyOnWriteArrayList<>();
-        Election node = startAlone(
-                it -> it.onRevoked((lead, reason) -> reasons.add(reason)).whileLeader(lead -> {
+        Election node = startAlone(it -> it.onRevoked((lead, reason) -> reasons.add(reason))
+                .whileLeader(lead -> {
                     began.add(System.nanoTime());
                     if (began.size() < 3) {
                         throw new IOException("the work has failed");

@@ -28,8 +28,9 @@ class UsersCodeIT {
     private static final FaultScenarios THREE = FaultScenarios.ofNodes(3);
     private static final Duration PERIOD = Duration.ofMillis(200);
     private static final String OWN_LINE = "(UsersCodeIT.java:";
-    private static final Consumer<SimulatedNode<List<Integer>>> WRITER =
-            node -> node.every(PERIOD, () -> node.election()
+    private static final Consumer<SimulatedNode<List<Integer>>> WRITER = node -> node.every(
+            PERIOD,
+            () -> node.election()
                     .tryAsLeader(token ->
                             node.write(token, rows -> rows.add(node.id().number()))));
 

@@ -198,12 +198,11 @@ public final class FailoverBench extends AbstractBenchmark {
     private List<FailoverTrials> createGroup(
             NodeCommandFactory programs, String algorithm, String level, int nodes, String failure) {
         List<FailoverTrials> group = new ArrayList<>();
-        NodeCluster.Command node =
-                switch (failure) {
-                    case "pause" -> programs.createNodeCommand(algorithm, level, "--probe", "1ms");
-                    case "hand-off" -> programs.createNodeCommand(algorithm, level, "--commands");
-                    default -> programs.createNodeCommand(algorithm, level);
-                };
+        NodeCluster.Command node = switch (failure) {
+            case "pause" -> programs.createNodeCommand(algorithm, level, "--probe", "1ms");
+            case "hand-off" -> programs.createNodeCommand(algorithm, level, "--commands");
+            default -> programs.createNodeCommand(algorithm, level);
+        };
         group.add(createTrials(algorithm, level, nodes, failure, node));
         if (embedded && (failure.equals("kill") || failure.equals("stop"))) {
             group.add(createTrials(

@@ -14,12 +14,15 @@ import java.util.stream.Stream;
 enum ChaosFault {
     KILL("killed (SIGKILL) and restarted", (cluster, node, random) -> cluster.kill(node)),
     PAUSE("paused (SIGSTOP)", (cluster, node, random) -> cluster.pause(node)),
-    ISOLATED("cut off from the other nodes", (cluster, node, random) -> cluster.network()
-            .isolate(node)),
-    DEAF("receives nothing from the other nodes", (cluster, node, random) -> cluster.network()
-            .cutInbound(node)),
-    MUTE("the other nodes receive nothing from it", (cluster, node, random) -> cluster.network()
-            .cutOutbound(node)),
+    ISOLATED(
+            "cut off from the other nodes",
+            (cluster, node, random) -> cluster.network().isolate(node)),
+    DEAF(
+            "receives nothing from the other nodes",
+            (cluster, node, random) -> cluster.network().cutInbound(node)),
+    MUTE(
+            "the other nodes receive nothing from it",
+            (cluster, node, random) -> cluster.network().cutOutbound(node)),
     SWALLOWED(
             "its messages to the other nodes are lost without an error",
             (cluster, node, random) -> cluster.membersExcept(node)
@@ -62,12 +65,15 @@ enum ChaosFault {
     FULL_HEAP("its heap is full", (cluster, node, random) -> cluster.fillHeap(node)),
     CLOCK_AHEAD("its wall clock is a day ahead", (cluster, node, random) -> cluster.setClockAhead(node, 1)),
 
-    DATABASE_REFUSES("the database has no connections left (53300)", (cluster, node, random) -> cluster.database()
-            .refuseConnections()),
-    DATABASE_FULL("the disk of the database is full (53100)", (cluster, node, random) -> cluster.database()
-            .simulateFullDisk()),
-    DATABASE_READ_ONLY("the database is read-only (25006)", (cluster, node, random) -> cluster.database()
-            .forbidWrites());
+    DATABASE_REFUSES(
+            "the database has no connections left (53300)",
+            (cluster, node, random) -> cluster.database().refuseConnections()),
+    DATABASE_FULL(
+            "the disk of the database is full (53100)",
+            (cluster, node, random) -> cluster.database().simulateFullDisk()),
+    DATABASE_READ_ONLY(
+            "the database is read-only (25006)",
+            (cluster, node, random) -> cluster.database().forbidWrites());
 
     static final List<ChaosFault> OF_DATABASE = List.of(DATABASE_REFUSES, DATABASE_FULL, DATABASE_READ_ONLY);
     static final List<ChaosFault> OF_NODE =

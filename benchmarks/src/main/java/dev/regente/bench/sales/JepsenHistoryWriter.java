@@ -75,18 +75,17 @@ final class JepsenHistoryWriter {
     private void add(SaleCall call) {
         int process = processes.computeIfAbsent(call.client(), client -> nextProcess++);
         String function = call.request() == Request.RECORD ? "cas" : call.request() == Request.LOOK ? "read" : "count";
-        String value =
-                switch (call.answer()) {
-                    case DONE, NONE -> "[0 1]";
-                    case REPEAT -> "[1 1]";
-                    case STANDS -> "1";
-                    case ABSENT -> "0";
-                    case SUM -> Long.toString(call.count());
-                    case VOIDED, OTHER_CONTENT ->
-                        throw new IllegalArgumentException(
-                                "cannot write the history file: its format cannot represent the response to the"
-                                        + " request " + call);
-                };
+        String value = switch (call.answer()) {
+            case DONE, NONE -> "[0 1]";
+            case REPEAT -> "[1 1]";
+            case STANDS -> "1";
+            case ABSENT -> "0";
+            case SUM -> Long.toString(call.count());
+            case VOIDED, OTHER_CONTENT ->
+                throw new IllegalArgumentException(
+                        "cannot write the history file: its format cannot represent the response to the" + " request "
+                                + call);
+        };
         boolean answered = call.answer() != Answer.NONE;
         add(call, false, process, "invoke", function, function.equals("cas") ? value : "nil");
         add(call, true, process, answered ? "ok" : "info", function, value);

@@ -114,13 +114,12 @@ class JepsenHistoryWriterTest {
             }
             boolean answered = fields.group(2).equals("ok");
             long began = answered ? startNanos.remove(process) : startNanos.get(process);
-            Answer answer =
-                    switch (fields.group(4)) {
-                        case "[0 1]" -> answered ? Answer.DONE : Answer.NONE;
-                        case "[1 1]" -> Answer.REPEAT;
-                        case "1" -> Answer.STANDS;
-                        default -> Answer.ABSENT;
-                    };
+            Answer answer = switch (fields.group(4)) {
+                case "[0 1]" -> answered ? Answer.DONE : Answer.NONE;
+                case "[1 1]" -> Answer.REPEAT;
+                case "1" -> Answer.STANDS;
+                default -> Answer.ABSENT;
+            };
             history.add(
                     fields.group(3).equals("cas")
                             ? SaleCall.ofRecord(process, fields.group(5), 1, answer, began, time)

@@ -106,8 +106,9 @@ final class KillScript {
                 progress.accept("the principal took over before node " + temporary + " could be killed");
             } else {
                 killNode(coordinator);
-                awaitState("a coordinator after two kills", seen -> seen.findCoordinator()
-                        .isPresent());
+                awaitState(
+                        "a coordinator after two kills",
+                        seen -> seen.findCoordinator().isPresent());
                 watch.pollFor(pace.downtime());
                 restartNode(coordinator);
             }

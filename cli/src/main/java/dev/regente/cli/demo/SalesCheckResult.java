@@ -42,9 +42,9 @@ record SalesCheckResult(int lost, long doubled, List<String> faults) {
         ledger.refused().forEach(text -> faults.add("refused: sale " + text));
         Map<String, ReplicaReader.Totals> expected = new TreeMap<>(before);
         ledger.acknowledged()
-                .forEach(sale ->
-                        expected.compute(sale.cpf(), (cpf, had) -> (had == null ? new ReplicaReader.Totals(0, 0) : had)
-                                .plus(sale.cents())));
+                .forEach(sale -> expected.compute(
+                        sale.cpf(),
+                        (cpf, had) -> (had == null ? new ReplicaReader.Totals(0, 0) : had).plus(sale.cents())));
         Set<UUID> lost = new TreeSet<>();
         long doubled = 0;
         for (int node : nodes) {

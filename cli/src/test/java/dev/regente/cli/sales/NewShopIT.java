@@ -56,8 +56,11 @@ class NewShopIT extends PagesFixture {
             servers.startAll();
             RealCluster.await(
                     "the server listens", () -> Files.readString(servers.log(1)).contains("is ready"));
-            RealCluster.await("the advice to create a manager", () -> Files.readString(servers.log(1))
-                    .contains("regente server init-manager --data \"" + directory.resolve("data") + "\" --cpf"));
+            RealCluster.await(
+                    "the advice to create a manager",
+                    () -> Files.readString(servers.log(1))
+                            .contains(
+                                    "regente server init-manager --data \"" + directory.resolve("data") + "\" --cpf"));
             createManager();
             SalesClient client = new SalesClient(
                     new TrustedNodes(List.of(NodeAddress.parse(http))),

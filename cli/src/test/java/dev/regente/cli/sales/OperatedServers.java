@@ -211,9 +211,10 @@ final class OperatedServers implements AutoCloseable {
         SalesClient manager = logIn(id, "56789012345");
         assertThat(sales).isNotEmpty();
         for (UUID sale : sales) {
-            RealCluster.await("node " + id + " has the sale " + sale, () -> manager.fetchLocalCopyFrom(
-                            address(id), "/api/sales/" + sale + "?stale=true", LIMIT)
-                    .isPresent());
+            RealCluster.await(
+                    "node " + id + " has the sale " + sale,
+                    () -> manager.fetchLocalCopyFrom(address(id), "/api/sales/" + sale + "?stale=true", LIMIT)
+                            .isPresent());
         }
     }
 

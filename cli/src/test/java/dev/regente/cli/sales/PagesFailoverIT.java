@@ -105,8 +105,9 @@ class PagesFailoverIT extends PagesFixture {
 
         browser.awaitText("#link", "Ao vivo de 127.0.0.1:");
         browser.click("#all");
-        RealCluster.await("another node serves the page", () -> !browser.readText("#link")
-                .contains(cluster.address(3).substring("https://".length())));
+        RealCluster.await(
+                "another node serves the page",
+                () -> !browser.readText("#link").contains(cluster.address(3).substring("https://".length())));
         browser.click("#all");
         page.awaitSampleTotals();
         assertThat(browser.readText("#work-error")).isEmpty();
@@ -271,8 +272,9 @@ class PagesFailoverIT extends PagesFixture {
         page.choose("max-atacado");
         browser.duplicateTab();
         for (int tab = 0; tab < 2; tab++) {
-            RealCluster.await("the page says that nobody serves", () -> !browser.readText("#work-error")
-                    .isEmpty());
+            RealCluster.await(
+                    "the page says that nobody serves",
+                    () -> !browser.readText("#work-error").isEmpty());
             browser.switchTab();
         }
         cluster.processes().start(2);

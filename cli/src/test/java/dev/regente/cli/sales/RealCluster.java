@@ -113,8 +113,10 @@ public final class RealCluster implements AutoCloseable {
             return true;
         });
         // a node that started late may not listen yet, and gets its vote only while both others run
-        await("all nodes may vote", () -> client().fetchStatus().stream()
-                .allMatch(view -> view.hasResponded() && !view.cluster().hasNonNull("noVote")));
+        await(
+                "all nodes may vote",
+                () -> client().fetchStatus().stream()
+                        .allMatch(view -> view.hasResponded() && !view.cluster().hasNonNull("noVote")));
     }
 
     /** The date of the sample sale with this number, from 1 to 9. The last one is of the day of the first start. */

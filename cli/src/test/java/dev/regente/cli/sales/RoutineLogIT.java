@@ -83,9 +83,11 @@ class RoutineLogIT {
 
             cluster.processes().kill(2);
             awaitLinesOf("a node crashes");
-            RealCluster.await("a request is refused with the reason", () -> get(3, "/api/stores")
-                    .body()
-                    .contains("there is no coordinator: only 1 of 3 servers is reachable, and 2 are needed"));
+            RealCluster.await(
+                    "a request is refused with the reason",
+                    () -> get(3, "/api/stores")
+                            .body()
+                            .contains("there is no coordinator: only 1 of 3 servers is reachable, and 2 are needed"));
         }
     }
 
@@ -244,9 +246,11 @@ class RoutineLogIT {
             int node = line.charAt(0) - '0';
             Pattern pattern =
                     Pattern.compile(Pattern.quote(line.substring(3)).replaceAll("\\bN\\b", "\\\\E[0-9]+\\\\Q"));
-            RealCluster.await(step + ", " + line, () -> log(node).stream()
-                    .skip(linesBefore.getOrDefault(node, 0))
-                    .anyMatch(pattern.asPredicate()));
+            RealCluster.await(
+                    step + ", " + line,
+                    () -> log(node).stream()
+                            .skip(linesBefore.getOrDefault(node, 0))
+                            .anyMatch(pattern.asPredicate()));
         }
         for (int node : cluster.processes().ids()) {
             linesBefore.put(node, log(node).size());

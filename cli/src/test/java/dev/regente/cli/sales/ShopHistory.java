@@ -229,14 +229,13 @@ record ShopHistory(Typed typed, Ids ids, Cut cut, int tills, Event event) {
         StringBuilder text = new StringBuilder(ids == Ids.NO_IDS ? "" : ids == Ids.UNUSED ? "Transaction ID," : "id,");
         text.append(cut == Cut.UTC_DAY ? "Created (UTC)" : "date").append(",store,amount\n");
         for (Sale sale : sales) {
-            String id =
-                    switch (ids) {
-                        case LONG, UNUSED -> "ch_" + store + "_0000000" + sale.till + sale.day + sale.slot + "x,";
-                        case SHORT -> store + "-" + sale.till + sale.day + sale.slot + ",";
-                        case PER_DAY -> store + "-" + sale.till + sale.slot + ",";
-                        case PER_TILL -> store + "-" + sale.day + sale.slot + ",";
-                        case NO_IDS -> "";
-                    };
+            String id = switch (ids) {
+                case LONG, UNUSED -> "ch_" + store + "_0000000" + sale.till + sale.day + sale.slot + "x,";
+                case SHORT -> store + "-" + sale.till + sale.day + sale.slot + ",";
+                case PER_DAY -> store + "-" + sale.till + sale.slot + ",";
+                case PER_TILL -> store + "-" + sale.day + sale.slot + ",";
+                case NO_IDS -> "";
+            };
             String time = sale.time().plusHours(cut == Cut.UTC_DAY ? 3 : 0).toString();
             text.append(id + time.replace('T', ' ') + ":00," + store + "," + sale.amount + ".00\n");
         }

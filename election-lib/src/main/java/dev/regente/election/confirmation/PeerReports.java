@@ -195,8 +195,10 @@ final class PeerReports {
     /** Returns a report that matches, and prefers one of a node that knows a leader. */
     Optional<NodeReport> find(Predicate<NodeReport> matches) {
         List<NodeReport> all = findAll(matches);
-        return all.stream().filter(NodeReport::hasLeader).findFirst().or(() -> all.stream()
-                .findFirst());
+        return all.stream()
+                .filter(NodeReport::hasLeader)
+                .findFirst()
+                .or(() -> all.stream().findFirst());
     }
 
     private static void saveOrRestore(StateFields state, String name, SortedMap<NodeId, Received> received) {

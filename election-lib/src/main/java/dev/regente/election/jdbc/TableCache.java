@@ -82,8 +82,9 @@ public final class TableCache {
         String name = place.qualify(table);
         Table known = tables.found.get(name);
         if (known == null) {
-            Table first =
-                    BorrowedConnection.borrowAndRun(database, connection -> tables.findTenantTables(connection, place)
+            Table first = BorrowedConnection.borrowAndRun(
+                    database,
+                    connection -> tables.findTenantTables(connection, place)
                             .findOrCreate(connection, place, name, definition));
             known = tables.found.computeIfAbsent(name, any -> first);
         }

@@ -147,10 +147,12 @@ public record Roster(List<Member> members) {
 
     /** Returns this roster as plain data, for a protocol's saved state. */
     public Value toValue() {
-        return Value.seq(members, member -> Value.rec("member")
-                .with("node", member.id())
-                .with("role", member.role().name())
-                .with("priority", member.priority()));
+        return Value.seq(
+                members,
+                member -> Value.rec("member")
+                        .with("node", member.id())
+                        .with("role", member.role().name())
+                        .with("priority", member.priority()));
     }
 
     /** Reads a roster from the plain data of {@link #toValue}. */

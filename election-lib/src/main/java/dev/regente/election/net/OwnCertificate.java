@@ -131,10 +131,6 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(new ByteArrayInputStream(bytes), passwordChars);
             for (String alias : Collections.list(store.aliases())) {
-                if (store.isKeyEntry(alias) && store.getCertificate(alias) != null) {
-                    EllipticCurveSupport.requireSupportForKey(
-                            store.getCertificate(alias).getPublicKey(), file.toString());
-                }
                 if (store.getKey(alias, passwordChars) instanceof PrivateKey found) {
                     List<X509Certificate> chain = Arrays.stream(store.getCertificateChain(alias))
                             .map(X509Certificate.class::cast)
@@ -156,12 +152,11 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
     /** Checks that the key belongs to the certificate, by signing and verifying a text. */
     private void checkKeyMatchesCertificate() throws CredentialException {
         String algorithm = key.getAlgorithm();
-        String signing =
-                switch (algorithm) {
-                    case "RSA" -> "SHA256withRSA";
-                    case "EC" -> "SHA256withECDSA";
-                    default -> algorithm;
-                };
+        String signing = switch (algorithm) {
+            case "RSA" -> "SHA256withRSA";
+            case "EC" -> "SHA256withECDSA";
+            default -> algorithm;
+        };
         boolean belongs;
         try {
             byte[] sample = "regente".getBytes(StandardCharsets.UTF_8);

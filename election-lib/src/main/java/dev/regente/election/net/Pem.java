@@ -75,7 +75,6 @@ final class Pem {
      * in the older RSA or EC format.
      */
     static PrivateKey parsePrivateKey(byte[] bytes, PublicKey publicKey, String name) throws CredentialException {
-        EllipticCurveSupport.requireSupportForKey(publicKey, name);
         String problem = "no private key (a block that begins with -----BEGIN PRIVATE KEY-----)";
         for (Block block : parseBlocks(bytes)) {
             if (KEYS.contains(block.label())) {

@@ -22,18 +22,6 @@ public final class TlsFailureMessages {
      * of the connection, so the caller should name that side first.
      */
     public static String describe(SSLException failure) {
-        return describeReason(failure) + (isNotTls(failure) ? "" : formatRuntimeHint());
-    }
-
-    /**
-     * Returns a hint to append to an error message if this Java runtime lacks elliptic curves, which a certificate
-     * authority or the peer may use. Otherwise returns an empty text.
-     */
-    public static String formatRuntimeHint() {
-        return EllipticCurveSupport.isMissing() ? " (" + EllipticCurveSupport.MISSING + ")" : "";
-    }
-
-    private static String describeReason(SSLException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException) {
                 return "its certificate has expired (" + cause.getMessage() + ")";

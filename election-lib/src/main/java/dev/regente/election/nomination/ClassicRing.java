@@ -335,8 +335,12 @@ public abstract class ClassicRing extends ClassicKernel {
     protected final void saveOrRestoreFields(StateFields state) {
         lastHop = state.number("lastHop", lastHop);
         state.nodes("gone", disconnected);
-        state.values("pending", pending, PendingMessage::toValue, PendingMessage::from, each -> each.message()
-                .hop());
+        state.values(
+                "pending",
+                pending,
+                PendingMessage::toValue,
+                PendingMessage::from,
+                each -> each.message().hop());
         saveOrRestoreOwnFields(state);
     }
 }

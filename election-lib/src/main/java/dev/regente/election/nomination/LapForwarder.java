@@ -156,7 +156,11 @@ final class LapForwarder {
     /** Saves or restores the state of this object; see {@link StateFields}. */
     void saveOrRestoreFields(StateFields state) {
         lastHop = state.number("lastHop", lastHop);
-        state.values("pending", pending, PendingHop::toValue, PendingHop::from, each -> each.lap()
-                .hop());
+        state.values(
+                "pending",
+                pending,
+                PendingHop::toValue,
+                PendingHop::from,
+                each -> each.lap().hop());
     }
 }

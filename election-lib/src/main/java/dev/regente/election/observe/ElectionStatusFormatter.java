@@ -70,8 +70,9 @@ final class ElectionStatusFormatter {
                 mapByElection(all, it -> known.get(it).self() ? 1 : 0));
         text.writeGauge("regente_leader_node", "The number of the known leader, 0 if none.", leaders);
         text.writeGauge(
-                "regente_term", "The term of the known leader, 0 if none.", mapByElection(all, it -> known.get(it)
-                        .term()));
+                "regente_term",
+                "The term of the known leader, 0 if none.",
+                mapByElection(all, it -> known.get(it).term()));
         text.writeGauge(
                 "regente_mute",
                 "1 if this node should vote but cannot, for example because its data directory is new, was restored"
@@ -92,9 +93,11 @@ final class ElectionStatusFormatter {
         text.writeGauge(
                 "regente_lead_remaining_seconds",
                 "Time until the leadership of this node ends, unless its lease is renewed.",
-                mapByElection(all, it -> it.lead()
-                        .map(lead -> lead.remaining().toMillis() / MILLIS)
-                        .orElse(0.0)));
+                mapByElection(
+                        all,
+                        it -> it.lead()
+                                .map(lead -> lead.remaining().toMillis() / MILLIS)
+                                .orElse(0.0)));
         all.stream().findFirst().ifPresent(any -> {
             writeClockGauge(any, text);
             writeCertificateGauge(any, text);

@@ -13,15 +13,9 @@ final class WatchedThreads extends ThreadGroup {
 
     private final String node;
 
-    @SuppressWarnings("removal") // called only on the JDKs that need it
     WatchedThreads(String node) {
         super("regente-" + node + "-http");
         this.node = node;
-        if (Runtime.version().feature() < 19) {
-            // Before version 19 the JDK keeps a thread group, and thus this class loader, forever. Only a daemon group
-            // is destroyed when its last thread ends.
-            setDaemon(true);
-        }
     }
 
     @Override

@@ -42,15 +42,11 @@ public final class AtomicFiles {
     }
 
     /**
-     * Creates a directory and its parents. Unlike {@link Files#createDirectories} in early releases of Java 17, this
-     * method accepts a symbolic link to an existing directory.
+     * Creates a directory and its parents.
      *
      * @throws IOException if the directory cannot be created; if a regular file is in the way, the message names it
      */
     public static void createDirectories(Path directory, FileAttribute<?>... attributes) throws IOException {
-        if (Files.isDirectory(directory)) {
-            return;
-        }
         try {
             Files.createDirectories(directory, attributes);
         } catch (IOException e) {

@@ -71,7 +71,7 @@ public final class JvmLock {
     }
 
     private static long currentThreadId() {
-        return Thread.currentThread().getId();
+        return Thread.currentThread().threadId();
     }
 
     /** Takes the lock if it is free, and returns whether it did. The lock may later be released by another thread. */

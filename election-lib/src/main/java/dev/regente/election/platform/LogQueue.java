@@ -13,8 +13,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogQueue {
     /** The queue of this process. */
-    public static final LogQueue SHARED = new LogQueue(4_096, count -> LoggerFactory.getLogger(LogQueue.class)
-            .warn("{} log lines were dropped here, because the log was blocked or too slow", count));
+    public static final LogQueue SHARED = new LogQueue(
+            4_096,
+            count -> LoggerFactory.getLogger(LogQueue.class)
+                    .warn("{} log lines were dropped here, because the log was blocked or too slow", count));
 
     private static final long FLUSH_MILLIS = 1_000;
     private static final long NO_MEMORY_NANOS = TimeUnit.MINUTES.toNanos(1);

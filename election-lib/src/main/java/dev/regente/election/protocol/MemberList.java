@@ -196,12 +196,16 @@ public record MemberList(long term, long version, List<Member> members, History 
         Value.Rec rec = Value.rec("configuration")
                 .with("term", term)
                 .with("version", version)
-                .with("members", Value.seq(members, each -> Value.rec("member")
-                        .with("node", each.id())
-                        .with("role", each.role().name())
-                        .with("priority", each.priority())
-                        .with("address", each.address())
-                        .with("identity", each.identity())));
+                .with(
+                        "members",
+                        Value.seq(
+                                members,
+                                each -> Value.rec("member")
+                                        .with("node", each.id())
+                                        .with("role", each.role().name())
+                                        .with("priority", each.priority())
+                                        .with("address", each.address())
+                                        .with("identity", each.identity())));
         return history.equals(History.NONE) ? rec : rec.with("history", history.toValue());
     }
 

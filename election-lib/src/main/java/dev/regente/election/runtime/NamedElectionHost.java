@@ -138,8 +138,9 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
         stopTimer(timer);
         if (atLeastNanos == atMostNanos && atLeastNanos == channel.timers().periodNanos()) {
-            aligned.computeIfAbsent(timer, name -> channel.timers()
-                            .createTimer(() -> deliverEvent(new Event.TimerFired<>(name))))
+            aligned.computeIfAbsent(
+                            timer,
+                            name -> channel.timers().createTimer(() -> deliverEvent(new Event.TimerFired<>(name))))
                     .start();
         } else {
             super.startTimer(timer, atLeastNanos, atMostNanos);

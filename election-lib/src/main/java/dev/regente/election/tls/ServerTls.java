@@ -152,7 +152,7 @@ public final class ServerTls {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage());
             if (cause instanceof CertPathBuilderException) {
-                return describeUntrusted(authority) + TlsFailureMessages.formatRuntimeHint();
+                return describeUntrusted(authority);
             }
             boolean isWrongName =
                     message.startsWith("No subject alternative") || message.startsWith("No name matching");

@@ -77,8 +77,10 @@ class ClonesTest {
     private static void assertHeals(ClonedCluster cluster, Instance survivor, String run) {
         cluster.connectAll();
         cluster.run(SETTLE_MILLIS);
-        assertThat(cluster.running).as(run).allSatisfy(each -> assertThat(each.kernel.findNonVotingReason())
-                .isNull());
+        assertThat(cluster.running)
+                .as(run)
+                .allSatisfy(
+                        each -> assertThat(each.kernel.findNonVotingReason()).isNull());
         int spare = cluster.running.size() / 2;
         cluster.running.stream()
                 .filter(each -> !each.equals(survivor))

@@ -136,8 +136,9 @@ final class FoundingInvariants {
         for (Member member : votes.listMembers()) {
             Disk other = cluster.disks.get(member.id().number());
             if (other != null
-                    && votes.elections().stream().anyMatch(each -> each.listPeerDisks(member.id()::equals)
-                            .contains(other.identity))) {
+                    && votes.elections().stream()
+                            .anyMatch(each ->
+                                    each.listPeerDisks(member.id()::equals).contains(other.identity))) {
                 forcedDisks.add(other);
             }
         }

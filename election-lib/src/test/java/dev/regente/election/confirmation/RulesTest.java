@@ -149,8 +149,9 @@ class RulesTest {
         fire(Follower.START_GRACE);
         long round = ((PreVote) effects.sent().get(0).body()).round();
         receive(1, new PreVoteAnswer(1, round, true, null, 0, 0, 4));
-        assertThat(effects.written()).singleElement().satisfies(record -> assertThat(record.num("promisedTerm"))
-                .isEqualTo(5));
+        assertThat(effects.written())
+                .singleElement()
+                .satisfies(record -> assertThat(record.num("promisedTerm")).isEqualTo(5));
         assertThat(effects.sent()).isEmpty();
         writesAreDurable();
         assertThat(effects.sent()).containsExactly(new Sent(1, new Vote(5, null)), new Sent(2, new Vote(5, null)));
@@ -373,8 +374,9 @@ class RulesTest {
         receive(2, new HeartbeatNack(1, 1, 6, 0));
         fire(Leader.HEARTBEAT);
         assertThat(kernel.isLeader(effects.now())).isTrue();
-        assertThat(effects.written()).singleElement().satisfies(record -> assertThat(record.num("promisedTerm"))
-                .isEqualTo(7));
+        assertThat(effects.written())
+                .singleElement()
+                .satisfies(record -> assertThat(record.num("promisedTerm")).isEqualTo(7));
     }
 
     @Test

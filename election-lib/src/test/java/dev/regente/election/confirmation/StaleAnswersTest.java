@@ -156,9 +156,12 @@ class StaleAnswersTest {
     }
 
     private static Waiting awaitNode1(ScriptedKernel node, long round) {
-        return new Waiting(node.boot(), round, node.effects, answer -> Stream.concat(
-                        node.receive(1, answer).stream(), node.notices.stream())
-                .toList());
+        return new Waiting(
+                node.boot(),
+                round,
+                node.effects,
+                answer -> Stream.concat(node.receive(1, answer).stream(), node.notices.stream())
+                        .toList());
     }
 
     /** Node 3 waits for its pre-vote, and node 2 for the answer of node 3. */

@@ -134,12 +134,11 @@ final class Database implements AutoCloseable {
 
     /** Returns a pool whose URL leads to the second schema. Skips the test on other databases than PostgreSQL and MySQL. */
     HikariDataSource tenantPool() {
-        String tenantUrl =
-                switch (dialect) {
-                    case POSTGRESQL -> url + (url.contains("?") ? "&" : "?") + "currentSchema=" + TENANT;
-                    case MYSQL -> url.replaceFirst("(//[^/]*/)[^?]*", "$1" + TENANT);
-                    default -> abort("the URL of this database shows no schema");
-                };
+        String tenantUrl = switch (dialect) {
+            case POSTGRESQL -> url + (url.contains("?") ? "&" : "?") + "currentSchema=" + TENANT;
+            case MYSQL -> url.replaceFirst("(//[^/]*/)[^?]*", "$1" + TENANT);
+            default -> abort("the URL of this database shows no schema");
+        };
         return newPool(config -> config.setJdbcUrl(tenantUrl));
     }
 

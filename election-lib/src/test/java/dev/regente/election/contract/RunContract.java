@@ -223,9 +223,10 @@ abstract class RunContract {
         JobLock ofNextLeader = JobLock.of("job", SlotStore.inDatabase(ofNext.dataSource()));
         ofNextLeader.run(() -> true, () -> {});
         AtomicInteger looks = new AtomicInteger();
-        ofOldLeader.run(() -> true, () -> assertThatCode(
-                        () -> ofNextLeader.run(() -> looks.incrementAndGet() < 3, () -> begun.add("next")))
-                .doesNotThrowAnyException());
+        ofOldLeader.run(
+                () -> true,
+                () -> assertThatCode(() -> ofNextLeader.run(() -> looks.incrementAndGet() < 3, () -> begun.add("next")))
+                        .doesNotThrowAnyException());
         assertThat(begun).isEmpty();
         assertThat(ofNextLeader.run(() -> true, () -> begun.add("next"))).isTrue();
         assertThat(begun).containsExactly("next");

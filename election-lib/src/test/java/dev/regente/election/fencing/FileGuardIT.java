@@ -16,12 +16,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a guard that several processes use. */
-@Tag("jdk")
 class FileGuardIT {
     /** Starts a thread for each task: the tasks wait for each other, and the common pool may have only one thread. */
     private static final Executor OWN_THREAD = task -> {

@@ -33,8 +33,9 @@ class ValueCodecProperties {
         } catch (IllegalArgumentException refused) {
             assertThat(refused).hasMessageMatching("(?s).+");
         }
-        Statistics.label("decoded").collect(decoded).coverage(tries -> tries.check(true)
-                .percentage(share -> share >= 20));
+        Statistics.label("decoded")
+                .collect(decoded)
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 20));
     }
 
     @Property

@@ -23,14 +23,12 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Both ends of a TLS connection over loopback, driven in turns by the test's thread. */
-@Tag("jdk")
 class TlsChannelIT {
     private static TlsIdentity identity;
     private static TlsIdentity stranger;

@@ -61,20 +61,23 @@ class RingNominatorTest {
     void deadSuccessorIsSkippedAtOnceAndSilentOneAfterHalfATimeout() {
         two.disconnect(3);
         two.begin();
-        assertThat(two.effects.sent()).singleElement().satisfies(sent -> assertThat(sent.to())
-                .isEqualTo(1));
+        assertThat(two.effects.sent())
+                .singleElement()
+                .satisfies(sent -> assertThat(sent.to()).isEqualTo(1));
 
         three.begin();
-        assertThat(three.effects.sent()).singleElement().satisfies(sent -> assertThat(sent.to())
-                .isEqualTo(1));
+        assertThat(three.effects.sent())
+                .singleElement()
+                .satisfies(sent -> assertThat(sent.to()).isEqualTo(1));
         String hop = three.effects.timers().keySet().stream()
                 .filter(timer -> timer.startsWith("HOP"))
                 .findFirst()
                 .orElseThrow();
         assertThat(three.effects.timers()).containsEntry(hop, 250L);
         three.fire(hop);
-        assertThat(three.effects.sent()).singleElement().satisfies(sent -> assertThat(sent.to())
-                .isEqualTo(2));
+        assertThat(three.effects.sent())
+                .singleElement()
+                .satisfies(sent -> assertThat(sent.to()).isEqualTo(2));
     }
 
     @Test
@@ -103,9 +106,10 @@ class RingNominatorTest {
         one.begin();
         Nominate own = sentLap(one);
         one.receive(3, new Nominate(own.id(), 9, 3, SECOND, List.of(entry(1), entry(2, 1, 3), entry(3, 1, 2))));
-        assertThat(one.effects.sent()).anySatisfy(sent -> assertThat(sent.body())
-                .isInstanceOfSatisfying(
-                        Nominated.class, it -> assertThat(it.nominee()).isEqualTo(NodeId.of(3))));
+        assertThat(one.effects.sent())
+                .anySatisfy(sent -> assertThat(sent.body())
+                        .isInstanceOfSatisfying(
+                                Nominated.class, it -> assertThat(it.nominee()).isEqualTo(NodeId.of(3))));
         assertThat(one.decisions).isEmpty();
     }
 
@@ -114,9 +118,10 @@ class RingNominatorTest {
         one.begin();
         Nominate own = sentLap(one);
         one.receive(3, new Nominate(own.id(), 9, 3, SECOND, List.of(entry(1), entry(2, 1, 3), entry(3))));
-        assertThat(one.effects.sent()).anySatisfy(sent -> assertThat(sent.body())
-                .isInstanceOfSatisfying(
-                        Nominated.class, it -> assertThat(it.nominee()).isEqualTo(NodeId.of(2))));
+        assertThat(one.effects.sent())
+                .anySatisfy(sent -> assertThat(sent.body())
+                        .isInstanceOfSatisfying(
+                                Nominated.class, it -> assertThat(it.nominee()).isEqualTo(NodeId.of(2))));
     }
 
     @Test

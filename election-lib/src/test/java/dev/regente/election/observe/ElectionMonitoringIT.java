@@ -29,12 +29,10 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Monitors a cluster of one node over HTTP and JMX, with counters and with the flight recorder of the JDK. */
-@Tag("jdk")
 class ElectionMonitoringIT {
     @TempDir
     Path directory;

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,9 +53,7 @@ class EndpointLifeIT {
         }
     }
 
-    /** Up to Java 18 a thread group refers to its subgroups, whose class would keep the class loader of the application. */
     @Test
-    @Tag("jdk")
     void threadGroupIsFreeAfterClose() throws Exception {
         try (Election election = builder(directory).build().start()) {
             WeakReference<ThreadGroup> group = groupOfClosedEndpoint(election);

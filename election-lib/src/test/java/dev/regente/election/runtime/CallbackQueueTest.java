@@ -83,9 +83,11 @@ class CallbackQueueTest {
         CompletableFuture<Boolean> firedOnCallbackThread = new CompletableFuture<>();
         callbacks.start(NODE);
 
-        callbacks.add("starts a timer", () -> callbacks
-                .createTimer(() -> firedOnCallbackThread.complete(callbacks.isCurrentThread()))
-                .start(1_000_000));
+        callbacks.add(
+                "starts a timer",
+                () -> callbacks
+                        .createTimer(() -> firedOnCallbackThread.complete(callbacks.isCurrentThread()))
+                        .start(1_000_000));
 
         assertThat(firedOnCallbackThread.get()).isTrue();
     }

@@ -26,12 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes with a shared key over real sockets. */
-@Tag("jdk")
 class SharedKeyIT {
     @TempDir
     Path directory;

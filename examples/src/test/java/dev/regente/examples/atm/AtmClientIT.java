@@ -186,12 +186,15 @@ class AtmClientIT {
                 atm.login("LOGIN", "20230001", "123456");
                 cluster.stop(1);
                 assertThatThrownBy(() -> atm.call("SAQUE", "id-1", "50,00"))
-                        .isInstanceOfSatisfying(NoActiveNodeException.class, e -> assertThat(dialog.describeFailure(e))
-                                .contains("O serviço não responde.", "O dinheiro pode ter saído da conta"));
+                        .isInstanceOfSatisfying(
+                                NoActiveNodeException.class,
+                                e -> assertThat(dialog.describeFailure(e))
+                                        .contains("O serviço não responde.", "O dinheiro pode ter saído da conta"));
                 assertThatThrownBy(() -> atm.call("SAQUE", "id-2", "50,00"))
                         .as("never sent")
-                        .isInstanceOfSatisfying(NoActiveNodeException.class, e -> assertThat(dialog.describeFailure(e))
-                                .doesNotContain("dinheiro"));
+                        .isInstanceOfSatisfying(
+                                NoActiveNodeException.class,
+                                e -> assertThat(dialog.describeFailure(e)).doesNotContain("dinheiro"));
             }
         }
     }

@@ -123,9 +123,11 @@ class AnyProgramPageIT {
     /** Waits until a program with a larger token works, and returns the last line. */
     private Work awaitWorkAfter(long token) throws InterruptedException {
         int before = work().size();
-        await("a program works with a token above " + token, () -> work().stream()
-                .skip(before)
-                .anyMatch(each -> each.token() > token && each.what().equals("works")));
+        await(
+                "a program works with a token above " + token,
+                () -> work().stream()
+                        .skip(before)
+                        .anyMatch(each -> each.token() > token && each.what().equals("works")));
         List<Work> all = work();
         return all.get(all.size() - 1);
     }

@@ -179,8 +179,9 @@ class CentralBundleIT {
 
     private void checkJar(Path jar, String content) throws Exception {
         try (ZipFile entries = new ZipFile(checkFile(jar).toFile())) {
-            assertThat(entries.stream()).as(jar.toString()).anyMatch(entry -> entry.getName()
-                    .endsWith(content));
+            assertThat(entries.stream())
+                    .as(jar.toString())
+                    .anyMatch(entry -> entry.getName().endsWith(content));
         }
     }
 

@@ -54,7 +54,8 @@ class ImportViewTest {
 
         assertThatThrownBy(() -> SalesFile.open(file, ImportOptions.NONE, KNOWN)
                         .<SaleVisitor<RuntimeException>>checkAndDetectFormat(() -> row -> {}))
-                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(view.formatUnusableFile(e))
-                        .contains(message));
+                .isInstanceOfSatisfying(
+                        UnusableFileException.class,
+                        e -> assertThat(view.formatUnusableFile(e)).contains(message));
     }
 }

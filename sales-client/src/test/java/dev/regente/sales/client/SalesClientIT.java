@@ -23,11 +23,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client against scripted nodes over real sockets. */
-@Tag("jdk")
 class SalesClientIT {
     private static final String NOT_DONE = "{'title':'no coordinator','outcome':'not-done'}";
     private static final String UNKNOWN = "{'title':'lost the lead','outcome':'unknown'}";

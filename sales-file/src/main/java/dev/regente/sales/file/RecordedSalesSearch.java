@@ -86,9 +86,10 @@ final class RecordedSalesSearch {
                 if (!recorded.hasSale(id)) {
                     break;
                 }
-                recorded.findDayOfSale(id).ifPresent(day -> daysByStore
-                        .computeIfAbsent(day.store(), key -> new HashSet<>())
-                        .add(day.from()));
+                recorded.findDayOfSale(id)
+                        .ifPresent(day -> daysByStore
+                                .computeIfAbsent(day.store(), key -> new HashSet<>())
+                                .add(day.from()));
             }
         }
     }

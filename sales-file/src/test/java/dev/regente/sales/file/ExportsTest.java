@@ -152,9 +152,10 @@ class ExportsTest {
     @Test
     void twoKnownColumnsOfAmountsAreShownWithTheirSums() {
         assertThatThrownBy(() -> Upload.check(file("Valor bruto;Valor líquido/10,00;9,00/20,00;18,00"), List.of()))
-                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(
-                                sums(e.questions().get(0).choices()))
-                        .containsExactly("Valor bruto 2 30.00", "Valor líquido 2 27.00"));
+                .isInstanceOfSatisfying(
+                        UnusableFileException.class,
+                        e -> assertThat(sums(e.questions().get(0).choices()))
+                                .containsExactly("Valor bruto 2 30.00", "Valor líquido 2 27.00"));
     }
 
     @ParameterizedTest
@@ -177,10 +178,14 @@ class ExportsTest {
 
         assertThatThrownBy(() -> Upload.check(file, List.of()))
                 .hasMessageContaining("once-per=Pedido=Total")
-                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(
-                                sums(e.questions().get(0).choices()))
-                        .containsExactly(
-                                "Total (Pedido) 2 34.00", "Preço × Qtd 3 24.00", "Total 3 57.00", "Preço 3 15.00"));
+                .isInstanceOfSatisfying(
+                        UnusableFileException.class,
+                        e -> assertThat(sums(e.questions().get(0).choices()))
+                                .containsExactly(
+                                        "Total (Pedido) 2 34.00",
+                                        "Preço × Qtd 3 24.00",
+                                        "Total 3 57.00",
+                                        "Preço 3 15.00"));
     }
 
     @Test
@@ -249,11 +254,13 @@ class ExportsTest {
 
         sales.requireTotal(new BigDecimal("80"));
         assertThatThrownBy(() -> sales.requireTotal(expected))
-                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(e.questions().stream()
-                                .flatMap(question -> question.choices().stream())
-                                .map(choice -> choice.text() + " " + choice.answers())
-                                .collect(Collectors.joining(", ")))
-                        .isEqualTo(causes));
+                .isInstanceOfSatisfying(
+                        UnusableFileException.class,
+                        e -> assertThat(e.questions().stream()
+                                        .flatMap(question -> question.choices().stream())
+                                        .map(choice -> choice.text() + " " + choice.answers())
+                                        .collect(Collectors.joining(", ")))
+                                .isEqualTo(causes));
     }
 
     @Test

@@ -84,12 +84,15 @@ class FinalFigureProperties {
                 outcomes.check(Outcome.TRUE_SUM).percentage(share -> share >= MIN_PERCENT_WITHOUT_QUESTION);
                 outcomes.check(Outcome.OFFERED).percentage(share -> share <= MAX_PERCENT_OFFERED_LATER);
             });
-            Stream.of(TillTable.Column.values()).forEach(column -> Statistics.label(column.name())
-                    .collect(
-                            table.showsUnderKnownHeading(column) ? "known" : table.shows(column) ? "unknown" : "absent")
-                    .coverage(
-                            headings -> List.of("known", "unknown", "absent").forEach(heading -> headings.check(heading)
-                                    .percentage(share -> share >= MIN_PERCENT_OF_EACH_HEADING))));
+            Stream.of(TillTable.Column.values())
+                    .forEach(column -> Statistics.label(column.name())
+                            .collect(
+                                    table.showsUnderKnownHeading(column)
+                                            ? "known"
+                                            : table.shows(column) ? "unknown" : "absent")
+                            .coverage(headings -> List.of("known", "unknown", "absent")
+                                    .forEach(heading -> headings.check(heading)
+                                            .percentage(share -> share >= MIN_PERCENT_OF_EACH_HEADING))));
         } else if (outcome == Outcome.WRONG
                 && (shape == Shape.LARGE_DISCOUNT_AND_HIDDEN_SURCHARGE || shape == Shape.NET_AMOUNT_BESIDE_A_FEE)) {
             assertThat(Upload.check(table.text().getBytes(UTF_8), List.of())

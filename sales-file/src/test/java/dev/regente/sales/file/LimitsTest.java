@@ -85,8 +85,9 @@ class LimitsTest {
                         "file-too-large name",
                         changed(parts ->
                                 parts.put("xl/styles.xml", "<numFmt formatCode='" + "[".repeat(9_000) + "'/>"))),
-                arguments("file-too-large directory", changed(parts -> IntStream.range(0, 400)
-                        .forEach(i -> parts.put(i + "x".repeat(3_000), "")))),
+                arguments(
+                        "file-too-large directory",
+                        changed(parts -> IntStream.range(0, 400).forEach(i -> parts.put(i + "x".repeat(3_000), "")))),
                 arguments("file-workbook", changed(parts -> parts.put("XL/SHEET.XML", "<x/>"))),
                 arguments("file-too-long", book("<row/>".repeat(20_001), "")),
                 arguments("file-too-long", text("\n".repeat(20_001) + "valor\n1\n")),

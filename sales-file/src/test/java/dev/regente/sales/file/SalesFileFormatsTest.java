@@ -233,8 +233,9 @@ class SalesFileFormatsTest {
             })
     void unusableFileIsRejectedWithReason(String text, String message) {
         assertThatThrownBy(() -> read(text, StandardCharsets.UTF_8))
-                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(e.getMessage())
-                        .contains(message));
+                .isInstanceOfSatisfying(
+                        UnusableFileException.class,
+                        e -> assertThat(e.getMessage()).contains(message));
     }
 
     @Test

@@ -110,8 +110,9 @@ class SalesFileProperties {
     void ordinaryFileIsReadWithoutQuestionAndWithSameIdsInEachDialect(@ForAll("sales") List<Sale> sales)
             throws Exception {
 
-        Statistics.label("five sales or more").collect(sales.size() >= 5).coverage(tries -> tries.check(true)
-                .percentage(share -> share >= MIN_PERCENT_WITH_FIVE_SALES));
+        Statistics.label("five sales or more")
+                .collect(sales.size() >= 5)
+                .coverage(tries -> tries.check(true).percentage(share -> share >= MIN_PERCENT_WITH_FIVE_SALES));
         List<String> ids = null;
         for (String separator : List.of(",", ";", "\t")) {
             Upload upload = Upload.check(file(separator, lines(sales)), List.of());

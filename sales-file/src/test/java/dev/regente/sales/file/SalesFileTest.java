@@ -121,8 +121,9 @@ class SalesFileTest {
             })
     void unusableFileIsRejectedWithReason(String text, String message) {
         assertThatThrownBy(() -> readFile(text.replace('/', '\n')))
-                .isInstanceOfSatisfying(UnusableFileException.class, e -> assertThat(e.getMessage())
-                        .contains(message));
+                .isInstanceOfSatisfying(
+                        UnusableFileException.class,
+                        e -> assertThat(e.getMessage()).contains(message));
     }
 
     @ParameterizedTest

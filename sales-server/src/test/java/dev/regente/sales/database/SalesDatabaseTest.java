@@ -81,10 +81,11 @@ class SalesDatabaseTest {
     private String totals(Period period) {
         return database.read(view -> {
             StringBuilder text = new StringBuilder();
-            view.rankSellers(period).forEach(r -> text.append(r.name())
-                    .append(' ')
-                    .append(r.total().cents() / 100)
-                    .append(", "));
+            view.rankSellers(period)
+                    .forEach(r -> text.append(r.name())
+                            .append(' ')
+                            .append(r.total().cents() / 100)
+                            .append(", "));
             return text.toString();
         });
     }
@@ -158,8 +159,9 @@ class SalesDatabaseTest {
         assertThat(database.hasUncommitted()).isFalse();
         assertThat(database.appliedIndex()).isEqualTo(2);
         assertThat(apply(3, sale("x-1", ANA, "martins-1", 1, "2024-01-01")))
-                .isInstanceOfSatisfying(Decision.SaleRecorded.class, recorded -> assertThat(recorded.repeat())
-                        .isFalse());
+                .isInstanceOfSatisfying(
+                        Decision.SaleRecorded.class,
+                        recorded -> assertThat(recorded.repeat()).isFalse());
     }
 
     @Test

@@ -155,9 +155,10 @@ class SharedDatabaseIT {
 
             vanishes.abortWrite();
             assertThat(end.get(5, TimeUnit.MINUTES))
-                    .isInstanceOfSatisfying(SharedDatabase.WriteFailedException.class, failure -> assertThat(
-                                    failure.isCertainlyNotCommitted())
-                            .isTrue());
+                    .isInstanceOfSatisfying(
+                            SharedDatabase.WriteFailedException.class,
+                            failure -> assertThat(failure.isCertainlyNotCommitted())
+                                    .isTrue());
         }
     }
 

@@ -37,7 +37,8 @@ class CentsProperties {
         } catch (InvalidInput e) {
             assertThat(e).hasMessageNotContaining("null");
         }
-        Statistics.label("parsed").collect(parsed).coverage(tries -> tries.check(true)
-                .percentage(share -> share >= 10));
+        Statistics.label("parsed")
+                .collect(parsed)
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 10));
     }
 }

@@ -153,9 +153,13 @@ public final class Access {
     public static Set<String> routes() throws IOException {
         Set<String> routes = new TreeSet<>(Set.of("GET /", "GET /sell", "GET /cluster"));
         try (InputStream in = SalesHttp.class.getResourceAsStream("openapi.json")) {
-            JSON.readTree(in).path("paths").properties().forEach(path -> path.getValue()
-                    .fieldNames()
-                    .forEachRemaining(method -> routes.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
+            JSON.readTree(in)
+                    .path("paths")
+                    .properties()
+                    .forEach(path -> path.getValue()
+                            .fieldNames()
+                            .forEachRemaining(
+                                    method -> routes.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
         }
         return routes;
     }

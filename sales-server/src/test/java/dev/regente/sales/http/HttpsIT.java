@@ -21,12 +21,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests, forwarding and events over TLS, and the messages about invalid certificates. */
-@Tag("jdk")
 class HttpsIT {
     /** Shared by the tests that do not change it, because keytool is slow. */
     private static CertificateFiles files;

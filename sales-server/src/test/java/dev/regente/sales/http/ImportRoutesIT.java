@@ -63,9 +63,10 @@ class ImportRoutesIT {
     }
 
     private static void record(JsonNode preview, String token) {
-        preview.path("batches").forEach(batch -> assertThat(
-                        server.post("/api/batches", token, batch.toString()).status())
-                .isEqualTo(201));
+        preview.path("batches")
+                .forEach(batch -> assertThat(server.post("/api/batches", token, batch.toString())
+                                .status())
+                        .isEqualTo(201));
     }
 
     @Test

@@ -63,9 +63,13 @@ class OpenApiIT {
 
     private Set<String> describedRoutes() {
         Set<String> all = new TreeSet<>();
-        description.path("paths").properties().forEach(path -> path.getValue()
-                .fieldNames()
-                .forEachRemaining(method -> all.add(method.toUpperCase(java.util.Locale.ROOT) + " " + path.getKey())));
+        description
+                .path("paths")
+                .properties()
+                .forEach(path -> path.getValue()
+                        .fieldNames()
+                        .forEachRemaining(
+                                method -> all.add(method.toUpperCase(java.util.Locale.ROOT) + " " + path.getKey())));
         return all;
     }
 
@@ -187,9 +191,10 @@ class OpenApiIT {
             value.forEach(item -> check(schema.path("items"), item, at + "[]"));
         }
         if (value.isObject() && schema.has("properties")) {
-            schema.path("required").forEach(field -> assertThat(value.has(field.asText()))
-                    .as(at + " has " + field)
-                    .isTrue());
+            schema.path("required")
+                    .forEach(field -> assertThat(value.has(field.asText()))
+                            .as(at + " has " + field)
+                            .isTrue());
             value.properties().forEach(field -> {
                 assertThat(schema.path("properties").has(field.getKey()))
                         .as(at + " has " + field.getKey() + ", which is not described")

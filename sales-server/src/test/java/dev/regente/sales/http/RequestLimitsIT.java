@@ -127,12 +127,13 @@ class RequestLimitsIT {
         try (InputStream in = SalesHttp.class.getResourceAsStream("openapi.json")) {
             JsonNode paths = new ObjectMapper().readTree(in).path("paths");
             TreeSet<String> missing = new TreeSet<>();
-            paths.properties().forEach(path -> path.getValue().properties().forEach(method -> {
-                boolean described = method.getValue().path("responses").has("429");
-                if (described == path.getKey().startsWith("/health/")) {
-                    missing.add(method.getKey() + " " + path.getKey());
-                }
-            }));
+            paths.properties()
+                    .forEach(path -> path.getValue().properties().forEach(method -> {
+                        boolean described = method.getValue().path("responses").has("429");
+                        if (described == path.getKey().startsWith("/health/")) {
+                            missing.add(method.getKey() + " " + path.getKey());
+                        }
+                    }));
             assertThat(paths.size()).isGreaterThan(20);
             assertThat(missing).isEmpty();
         }

@@ -37,11 +37,13 @@ public class LocalLog implements SalesLog, AutoCloseable {
     private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
 
     public LocalLog(SalesDatabase database) {
-        this(database, payload -> database.apply(
-                        List.of(new SalesDatabase.CommittedEntry(database.appliedIndex() + 1, payload)))
-                .get(0)
-                .decision()
-                .orElseThrow());
+        this(
+                database,
+                payload -> database.apply(
+                                List.of(new SalesDatabase.CommittedEntry(database.appliedIndex() + 1, payload)))
+                        .get(0)
+                        .decision()
+                        .orElseThrow());
     }
 
     /** With any store. */

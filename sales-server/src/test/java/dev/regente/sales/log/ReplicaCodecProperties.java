@@ -39,8 +39,9 @@ class ReplicaCodecProperties {
         bytes = codec.encode(message);
         bytes[bytes.length - 1 - Math.floorMod(cut, bytes.length)] ^= 1;
         boolean decoded = assertDecodedOrRejected(bytes);
-        Statistics.label("a changed message is decoded").collect(decoded).coverage(tries -> tries.check(true)
-                .percentage(share -> share >= 20));
+        Statistics.label("a changed message is decoded")
+                .collect(decoded)
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 20));
     }
 
     /** Returns whether the bytes were decoded. */

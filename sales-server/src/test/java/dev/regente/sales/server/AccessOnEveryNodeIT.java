@@ -22,9 +22,11 @@ class AccessOnEveryNodeIT {
         try (TestCluster cluster =
                 TestCluster.start(dir, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--demo-controls"))) {
             await("the principal serves", () -> cluster.serves(3));
-            await("the nodes recognize what they forward to each other", () -> cluster.node(3)
-                    .log()
-                    .isPeerSecret(cluster.node(1).log().secret()));
+            await(
+                    "the nodes recognize what they forward to each other",
+                    () -> cluster.node(3)
+                            .log()
+                            .isPeerSecret(cluster.node(1).log().secret()));
             assertAccess(cluster, 3, documented);
             assertAccess(cluster, 1, documented);
             cluster.stop(3);

@@ -165,8 +165,10 @@ class AfterChangeIT {
         }
         cluster.record("of-the-cluster");
         awaitSales(2, 2, 3);
-        await("node 3 has its vote", () -> cluster.node(3).log().status().nodes().stream()
-                .allMatch(node -> node.role().equals("voter")));
+        await(
+                "node 3 has its vote",
+                () -> cluster.node(3).log().status().nodes().stream()
+                        .allMatch(node -> node.role().equals("voter")));
         stop(1, 2, 3);
 
         replaceData(1, copy);

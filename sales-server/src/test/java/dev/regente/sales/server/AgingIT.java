@@ -130,8 +130,9 @@ class AgingIT {
             LogHeapCheck.check(cluster.data(1), enough);
             assertThatThrownBy(() -> LogHeapCheck.check(cluster.data(1), enough - 1))
                     .hasMessageContaining("once with REGENTE_JAVA_OPTS=-Xmx")
-                    .isInstanceOfSatisfying(StartException.class, e -> assertThat(e.isTemporary())
-                            .isFalse());
+                    .isInstanceOfSatisfying(
+                            StartException.class,
+                            e -> assertThat(e.isTemporary()).isFalse());
             cluster.start(1);
             await("compacted", () -> measureLog(cluster, 1).records() < THRESHOLD);
             awaitAllSales(cluster);

@@ -107,8 +107,9 @@ class EditedPeersIT {
             sell(cluster, 2);
             for (int id : List.of(2, 3)) {
                 cluster.start(id, firstPeers(cluster, 3));
-                await("the old directory is refused", () -> askReadiness(cluster, id)
-                        .contains("has dropped it"));
+                await(
+                        "the old directory is refused",
+                        () -> askReadiness(cluster, id).contains("has dropped it"));
                 cluster.stop(id);
                 Files.move(directory.resolve("n" + id), directory.resolve("dropped" + id));
                 cluster.start(id, firstPeers(cluster, 3));
@@ -159,11 +160,13 @@ class EditedPeersIT {
                 IntStream.rangeClosed(1, count).mapToObj(id -> id + " voter").toList();
         for (int id = 1; id <= count; id++) {
             SalesNode node = cluster.node(id);
-            await("node " + id + " knows the voters " + wanted, () -> node.log().status().nodes().stream()
-                    .map(member -> member.id().number() + " " + member.role())
-                    .sorted()
-                    .toList()
-                    .equals(wanted));
+            await(
+                    "node " + id + " knows the voters " + wanted,
+                    () -> node.log().status().nodes().stream()
+                            .map(member -> member.id().number() + " " + member.role())
+                            .sorted()
+                            .toList()
+                            .equals(wanted));
             cluster.awaitReady(id);
         }
     }

@@ -80,9 +80,12 @@ class ReadinessIT {
             }
             cluster.record("before");
             Path votes = cluster.data(1).resolve("election-term.record");
-            await("node 1 knows the disk that will be lost", () -> RecordStore.readWithoutLocking(votes).stream()
-                    .map(TermRecord::fromValue)
-                    .anyMatch(stored -> stored.disk().peers().listNodes().contains(NodeId.of(2))));
+            await(
+                    "node 1 knows the disk that will be lost",
+                    () -> RecordStore.readWithoutLocking(votes).stream()
+                            .map(TermRecord::fromValue)
+                            .anyMatch(
+                                    stored -> stored.disk().peers().listNodes().contains(NodeId.of(2))));
             cluster.stop(1);
             cluster.stop(2);
             Files.move(cluster.data(2), directory.resolve("lost"));
@@ -133,10 +136,12 @@ class ReadinessIT {
         await(
                 "node 1 names the link",
                 () -> ready(cluster, 1).body().toString().contains("the link between node 1 and node 3"));
-        await("its status says so", () -> TestCluster.ask(cluster.uri(1, "/api/cluster"), "GET", null, "")
-                .body()
-                .path("hearsay")
-                .asBoolean());
+        await(
+                "its status says so",
+                () -> TestCluster.ask(cluster.uri(1, "/api/cluster"), "GET", null, "")
+                        .body()
+                        .path("hearsay")
+                        .asBoolean());
         cluster.awaitReady(2);
         cluster.awaitReady(3);
     }

@@ -69,8 +69,9 @@ class ShopZoneIT {
     void newReachableShopMustBeToldOnce() throws Exception {
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(() -> run(REACHABLE))
-                    .isInstanceOfSatisfying(StartException.class, e -> assertThat(e.isTemporary())
-                            .isFalse())
+                    .isInstanceOfSatisfying(
+                            StartException.class,
+                            e -> assertThat(e.isTemporary()).isFalse())
                     .hasMessageContaining("--zone is missing");
         }
         assertThat(run(REACHABLE, TOKYO)).isEqualTo("Asia/Tokyo");

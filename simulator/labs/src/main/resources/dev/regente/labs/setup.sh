@@ -3,4 +3,4 @@
 set -e
 export DEBIAN_FRONTEND=noninteractive
 apt-get update
-apt-get install -y --no-install-recommends openjdk-17-jdk-headless python3 util-linux
+apt-get install -y --no-install-recommends openjdk-25-jdk-headless python3 util-linux

@@ -131,8 +131,9 @@ class HandedInFilesTest {
         List<JavaSource> starters = List.of(JavaSource.of("Ring.java", STARTER));
         if (each.question() != null) {
             assertThatThrownBy(() -> SourceFileSelector.selectFiles(sources, "Ring", starters, WORDS))
-                    .isInstanceOfSatisfying(UnusableSubmissionException.class, e -> assertThat(e.needsReview())
-                            .isTrue())
+                    .isInstanceOfSatisfying(
+                            UnusableSubmissionException.class,
+                            e -> assertThat(e.needsReview()).isTrue())
                     .hasMessageContaining(each.question());
         } else {
             assertThat(SourceFileSelector.selectFiles(sources, "Ring", starters, WORDS))

@@ -63,9 +63,10 @@ record NarrationCheck(ElectionRounds rounds, List<JsonNode> events) {
         assertThat(orderByNode(steps)).isEqualTo(orderByNode(happened));
         assertThat(arrows).isEqualTo(select(happened, "sends"));
         select(told, "no answer").forEach(this::checkSilence);
-        select(told, "down").forEach(down -> assertThat(events)
-                .noneMatch(event ->
-                        is(event, "started", down.node()) && event.path("at").asLong() == 0));
+        select(told, "down")
+                .forEach(down -> assertThat(events)
+                        .noneMatch(event -> is(event, "started", down.node())
+                                && event.path("at").asLong() == 0));
         checkTotals(arrows);
         return told;
     }

@@ -63,11 +63,13 @@ class NodeCommandIT {
         await(1, said -> said.contains("node 1 follows node 3"));
         await(1, said -> said.contains("  1 -> 3 Election") && said.contains("  3 -> 1 Coordinator"));
         kill(3);
-        await(1, said -> said.substring(said.lastIndexOf("follows node 3"))
-                .lines()
-                .filter(line -> line.matches(".*(follows|LEADS).*"))
-                .reduce("", (before, last) -> last)
-                .endsWith("follows node 2"));
+        await(
+                1,
+                said -> said.substring(said.lastIndexOf("follows node 3"))
+                        .lines()
+                        .filter(line -> line.matches(".*(follows|LEADS).*"))
+                        .reduce("", (before, last) -> last)
+                        .endsWith("follows node 2"));
     }
 
     /** This ring has no timeouts and starts when all are connected, so no stall can change its result. */

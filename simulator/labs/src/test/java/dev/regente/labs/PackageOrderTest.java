@@ -36,8 +36,9 @@ class PackageOrderTest {
 
     @Test
     void everyPackageIsListed() throws IOException {
-        assertThat(list(SOURCES).stream().filter(Files::isDirectory).map(path -> path.getFileName()
-                        .toString()))
+        assertThat(list(SOURCES).stream()
+                        .filter(Files::isDirectory)
+                        .map(path -> path.getFileName().toString()))
                 .containsExactlyInAnyOrderElementsOf(PACKAGES);
     }
 

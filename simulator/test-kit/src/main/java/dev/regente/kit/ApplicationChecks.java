@@ -56,14 +56,15 @@ final class ApplicationChecks<R> implements Checker {
         wasElectedAfterFaults |=
                 haveFaultsEnded && occurrence.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance);
         if (SimulatedCluster.SERVER.equals(occurrence.part())) {
-            goals.invariants().forEach((name, holds) -> Invariants.findFailure(holds, resource)
-                    .ifPresent(thrown -> {
-                        report.takeSnapshot();
-                        Object cause = occurrence.notices().isEmpty()
-                                ? "a call of your code"
-                                : occurrence.notices().get(0);
-                        world.violation(name, occurrence.node(), "after " + cause + thrown);
-                    }));
+            goals.invariants()
+                    .forEach((name, holds) -> Invariants.findFailure(holds, resource)
+                            .ifPresent(thrown -> {
+                                report.takeSnapshot();
+                                Object cause = occurrence.notices().isEmpty()
+                                        ? "a call of your code"
+                                        : occurrence.notices().get(0);
+                                world.violation(name, occurrence.node(), "after " + cause + thrown);
+                            }));
         }
     }
 

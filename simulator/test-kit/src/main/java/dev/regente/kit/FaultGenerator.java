@@ -78,8 +78,8 @@ final class FaultGenerator {
             case RESTORED_DISK ->
                 List.of(new Fault.Restore(at, Target.of(diskLossNode), randomWholeMillis(MS, Math.max(MS, at)), false));
             case MEMBER_CHANGE ->
-                List.of(new Fault.Members(
-                        at, withCandidate(cluster, randomNodes((int) draw.between(2, nodes.size())))));
+                List.of(new Fault.Members(at, withCandidate(cluster, randomNodes((int)
+                        draw.between(2, nodes.size())))));
             case UNRELIABLE_NETWORK, CLOCK_DRIFT, LEADERSHIP_TRANSFER ->
                 throw new IllegalArgumentException(
                         kind + " applies to a whole run, and cannot be injected as a single fault");

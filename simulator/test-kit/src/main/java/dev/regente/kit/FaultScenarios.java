@@ -267,11 +267,12 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     }
 
     private boolean canAnyClusterMeetFault(long seed) {
-        return algorithms.stream().anyMatch(algorithm -> levels.stream().anyMatch(level -> {
-            ScenarioGenerator draw = new ScenarioGenerator(seed, kinds, duration.toNanos(), changesLease);
-            draw.generate(Collections.max(sizes), algorithm, level, settings, goals, operations);
-            return draw.hasFaults();
-        }));
+        return algorithms.stream()
+                .anyMatch(algorithm -> levels.stream().anyMatch(level -> {
+                    ScenarioGenerator draw = new ScenarioGenerator(seed, kinds, duration.toNanos(), changesLease);
+                    draw.generate(Collections.max(sizes), algorithm, level, settings, goals, operations);
+                    return draw.hasFaults();
+                }));
     }
 
     @Override

@@ -118,14 +118,13 @@ final class TaskThreads implements AutoCloseable {
             }
         }
 
-        @SuppressWarnings("deprecation") // Thread.threadId() needs Java 19
         private void refuseIfDeadlocked() {
             ThreadInfo info = thread == null
                     ? null
-                    : ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId(), Integer.MAX_VALUE);
+                    : ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId(), Integer.MAX_VALUE);
             if (info != null
                     && tasks.stream()
-                            .anyMatch(other -> other.isSuspended && other.thread.getId() == info.getLockOwnerId())) {
+                            .anyMatch(other -> other.isSuspended && other.thread.threadId() == info.getLockOwnerId())) {
                 throw simulation.refuse("a task needs the lock " + info.getLockName()
                         + KernelStackFrames.findUserFrame(info.getStackTrace())
                                 .map(line -> " at " + line)

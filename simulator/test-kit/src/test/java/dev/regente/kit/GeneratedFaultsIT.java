@@ -110,8 +110,10 @@ class GeneratedFaultsIT {
                 }
             });
         } else if (fault instanceof Fault.Pause it) {
-            at(it.atNanos(), () -> resolve(it.target())
-                    .forEach(id -> cluster.freeze(id, Duration.ofNanos(it.forNanos() / SPEED_UP))));
+            at(
+                    it.atNanos(),
+                    () -> resolve(it.target())
+                            .forEach(id -> cluster.freeze(id, Duration.ofNanos(it.forNanos() / SPEED_UP))));
         } else if (fault instanceof Fault.Partition it) {
             pairsBetween(it.groups()).forEach(pair -> cut(it.atNanos(), it.healNanos(), pair[0], pair[1]));
         } else if (fault instanceof Fault.Cut it) {

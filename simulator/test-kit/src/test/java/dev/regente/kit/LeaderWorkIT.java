@@ -198,12 +198,11 @@ class LeaderWorkIT {
                     new ArrayList<>(holdsCleanUp && random.nextInt(5) == 0 ? REPEATED_PREEMPTION : List.of());
             for (int size = random.nextInt(1, 6); causes.size() < size; ) {
                 Cause cause = draw(Cause.values());
-                boolean isPossible =
-                        switch (cause) {
-                            case LIMIT -> holdsCleanUp && !causes.isEmpty();
-                            case TASK_FAILS -> behaviour != Behaviour.RETURNS;
-                            default -> true;
-                        };
+                boolean isPossible = switch (cause) {
+                    case LIMIT -> holdsCleanUp && !causes.isEmpty();
+                    case TASK_FAILS -> behaviour != Behaviour.RETURNS;
+                    default -> true;
+                };
                 if (isPossible) {
                     causes.add(cause);
                 }

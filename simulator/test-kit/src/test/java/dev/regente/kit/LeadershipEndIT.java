@@ -23,13 +23,12 @@ class LeadershipEndIT {
     @ParameterizedTest
     @MethodSource
     void simulated(LeadershipEnd end) {
-        FaultKind fault =
-                switch (end) {
-                    case REMOVAL -> FaultKind.MEMBER_CHANGE;
-                    case PREEMPTION -> FaultKind.PAUSE;
-                    case LOST_LEASE -> FaultKind.PARTITION;
-                    default -> FaultKind.LEADERSHIP_TRANSFER;
-                };
+        FaultKind fault = switch (end) {
+            case REMOVAL -> FaultKind.MEMBER_CHANGE;
+            case PREEMPTION -> FaultKind.PAUSE;
+            case LOST_LEASE -> FaultKind.PARTITION;
+            default -> FaultKind.LEADERSHIP_TRANSFER;
+        };
         Duration limit = Duration.ofMillis(end == LeadershipEnd.REFUSED_TRANSFER ? 100 : 30_000);
         List<Outcome> seen = new ArrayList<>();
         for (int seed = 1; seed <= 25; seed++) {

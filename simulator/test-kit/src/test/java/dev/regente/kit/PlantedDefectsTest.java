@@ -116,12 +116,13 @@ class PlantedDefectsTest {
                 .faults(FaultKind.PARTITION, FaultKind.CLOCK_DRIFT)
                 .set("cluster.lease=2500ms");
 
-        assertThat(IntStream.rangeClosed(1, 2_000).anyMatch(seed -> scenarios
-                        .draw(seed)
-                        .run(PlantedDefect.HALF_OF_THE_DRIFT)
-                        .outcome()
-                        .firstFailure()
-                        .startsWith("one-leader-at-a-time")))
+        assertThat(IntStream.rangeClosed(1, 2_000)
+                        .anyMatch(seed -> scenarios
+                                .draw(seed)
+                                .run(PlantedDefect.HALF_OF_THE_DRIFT)
+                                .outcome()
+                                .firstFailure()
+                                .startsWith("one-leader-at-a-time")))
                 .isTrue();
     }
 }

@@ -74,8 +74,9 @@ class ReadyVotersTest {
         SourceDefect defect =
                 SourceDefect.of("confirmation/IgnoringVoters", "namesOtherDisk && counts && isReported", "false");
 
-        assertThat(defect.run(() -> IntStream.rangeClosed(1, 60).anyMatch(seed -> VOTERS.stream()
-                        .anyMatch(victim -> stopIfReady(runFaults(seed), victim) == Verdict.NO_LEADER))))
+        assertThat(defect.run(() -> IntStream.rangeClosed(1, 60)
+                        .anyMatch(seed -> VOTERS.stream()
+                                .anyMatch(victim -> stopIfReady(runFaults(seed), victim) == Verdict.NO_LEADER))))
                 .isTrue();
     }
 

@@ -44,11 +44,13 @@ class SimulatedApplicationIT {
     /** Records the token at the very moment of the check, so that only an overlap of leases can break the order. */
     private static Observations checkWithoutDelay(FaultScenario scenario) {
         return SimulatedApplication.of(scenario, () -> new long[2])
-                .onStart(node -> node.every(TICK, () -> node.election().runIfLeader(token -> {
-                    node.resource()[0] = Math.max(node.resource()[0], token);
-                    node.resource()[1] = token;
-                    node.write(token, unchanged -> {});
-                })))
+                .onStart(node -> node.every(
+                        TICK,
+                        () -> node.election().runIfLeader(token -> {
+                            node.resource()[0] = Math.max(node.resource()[0], token);
+                            node.resource()[1] = token;
+                            node.write(token, unchanged -> {});
+                        })))
                 .invariant("no-overlap", tokens -> tokens[0] == tokens[1])
                 .run();
     }
@@ -130,14 +132,18 @@ class SimulatedApplicationIT {
     @ParameterizedTest
     @CsvSource({"PAUSE", "PARTITION"})
     void lateWriteIsShownInAFewSteps(FaultKind kind) {
-        assertThatThrownBy(() -> IntStream.rangeClosed(1, 100).forEach(seed -> SimulatedApplication.of(
-                                THREE.faults(kind).draw(seed), ArrayList<Long>::new)
-                        .onStart(node -> node.every(TICK, () -> node.election()
-                                .runIfLeader(token -> node.write(token, rows -> rows.add(token)))))
-                        .invariant(
-                                "in-order",
-                                rows -> rows.size() < 2 || rows.get(rows.size() - 2) <= rows.get(rows.size() - 1))
-                        .run()))
+        assertThatThrownBy(() -> IntStream.rangeClosed(1, 100)
+                        .forEach(seed -> SimulatedApplication.of(
+                                        THREE.faults(kind).draw(seed), ArrayList<Long>::new)
+                                .onStart(node -> node.every(
+                                        TICK,
+                                        () -> node.election()
+                                                .runIfLeader(token -> node.write(token, rows -> rows.add(token)))))
+                                .invariant(
+                                        "in-order",
+                                        rows -> rows.size() < 2
+                                                || rows.get(rows.size() - 2) <= rows.get(rows.size() - 1))
+                                .run()))
                 .hasMessageStartingWith("in-order at ")
                 .satisfies(error -> assertThat(error.getMessage().lines())
                         .filteredOn(line -> line.matches(" +\\d+\\. .*Write.*"))

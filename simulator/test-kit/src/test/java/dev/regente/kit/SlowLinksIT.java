@@ -79,9 +79,11 @@ class SlowLinksIT {
 
     @Test
     void explanationNamesRoundTripAndLease() throws Exception {
-        start(300, builder -> builder.safety(Safety.LEASED)
-                .timeout(Duration.ofMinutes(1))
-                .lease(Duration.ofMillis(500)));
+        start(
+                300,
+                builder -> builder.safety(Safety.LEASED)
+                        .timeout(Duration.ofMinutes(1))
+                        .lease(Duration.ofMillis(500)));
         awaitAny(
                 node -> node.explain()
                         .toString()

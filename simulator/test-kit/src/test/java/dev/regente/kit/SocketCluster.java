@@ -237,11 +237,12 @@ final class SocketCluster implements AutoCloseable {
 
     String describe() {
         StringBuilder states = new StringBuilder();
-        new TreeMap<>(lives).forEach((id, life) -> states.append("n")
-                .append(id)
-                .append(": ")
-                .append(life.election.explain())
-                .append('\n'));
+        new TreeMap<>(lives)
+                .forEach((id, life) -> states.append("n")
+                        .append(id)
+                        .append(": ")
+                        .append(life.election.explain())
+                        .append('\n'));
         return states.toString();
     }
 

@@ -52,8 +52,8 @@ class UntestedLinesProperties {
 
     private static SimulatedApplication<List<Long>> createWorker(long periodMillis) {
         return SimulatedApplication.<List<Long>>of(SCENARIOS.draw(1), ArrayList::new)
-                .onStart(
-                        node -> node.every(Duration.ofMillis(periodMillis), () -> node.write(1L, rows -> rows.add(1L))))
+                .onStart(node ->
+                        node.every(Duration.ofMillis(periodMillis), () -> node.write(1L, rows -> rows.add(1L))))
                 .invariant("short", rows -> rows.size() < 10_000);
     }
 

@@ -172,8 +172,9 @@ final class ClusterStateLease {
         JsonNode stored = lease.readAnnotation(NAMES);
         Map<Long, String> all = new HashMap<>();
         for (Candidate each : parseCandidates(lease.readAnnotation(STATE)).values()) {
-            all.compute(each.identity(), (identity, none) -> stored.path(Long.toString(identity))
-                    .textValue());
+            all.compute(
+                    each.identity(),
+                    (identity, none) -> stored.path(Long.toString(identity)).textValue());
         }
         return all;
     }

@@ -78,8 +78,9 @@ class ApiServerAccessIT {
         try (Election election =
                 election(TestCluster.store().inNamespace("kube-public").startingDuringOutages())) {
             assertThatThrownBy(election::start)
-                    .isInstanceOfSatisfying(ElectionStartException.class, e -> assertThat(e.isTemporary())
-                            .isTrue())
+                    .isInstanceOfSatisfying(
+                            ElectionStartException.class,
+                            e -> assertThat(e.isTemporary()).isTrue())
                     .hasMessageContainingAll("403 Forbidden", "system:serviceaccount:default:orders", "kube-public");
         }
     }

@@ -50,9 +50,10 @@ class JobMetersTest {
     @Test
     void allMetersHaveTheNameOfTheJobUnderBothTags() {
         meters.added("report");
-        assertThat(registry.getMeters()).hasSize(5).allSatisfy(meter -> assertThat(
-                        meter.getId().getTags())
-                .containsAll(
-                        Tags.of("job", "report", "job_name", "report").stream().toList()));
+        assertThat(registry.getMeters())
+                .hasSize(5)
+                .allSatisfy(meter -> assertThat(meter.getId().getTags())
+                        .containsAll(Tags.of("job", "report", "job_name", "report").stream()
+                                .toList()));
     }
 }

@@ -34,10 +34,12 @@ record ElectionHealth(Optional<String> downReason, Map<String, Object> details) 
     static ElectionHealth checkLiveness(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
         LeaderElection election = elections.getIfUnique();
         Optional<String> downReason = election instanceof Election real ? Health.whyNotLive(real) : Optional.empty();
-        return createWithLeaderDetail(election, downReason.or(() -> jobs.groupElections().values().stream()
-                .findAny()
-                .flatMap(Health::whyNotLive)
-                .map(why -> "job groups: " + why)));
+        return createWithLeaderDetail(
+                election,
+                downReason.or(() -> jobs.groupElections().values().stream()
+                        .findAny()
+                        .flatMap(Health::whyNotLive)
+                        .map(why -> "job groups: " + why)));
     }
 
     /** Returns the readiness: whether this node knows a leader and is able to vote. */

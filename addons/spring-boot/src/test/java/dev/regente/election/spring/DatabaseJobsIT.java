@@ -177,8 +177,9 @@ class DatabaseJobsIT {
         await(() -> !ElectionHealth.checkJobs(jobs).details().isEmpty());
         assertThat(ElectionHealth.checkJobs(jobs).downReason()).isEmpty();
         assertThat(ElectionHealth.checkJobs(jobs).details().get("overdueSlots"))
-                .isInstanceOfSatisfying(Map.class, overdue -> assertThat(overdue.containsKey("job"))
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        Map.class,
+                        overdue -> assertThat(overdue.containsKey("job")).isTrue());
     }
 
     @ParameterizedTest

@@ -70,9 +70,12 @@ class ElectionEndpointTest {
             again.setEndpoint(endpoint);
             assertThat(endpoint.run("Again.run")).isEqualTo(Map.of("done", true));
             again.run();
-            jobs.jobs().get(0).runSlot(Instant.EPOCH, FakeElection.TOKEN, () -> jobs.jobs()
+            jobs.jobs()
                     .get(0)
-                    .invokeFromJob(call -> call.proceed()));
+                    .runSlot(
+                            Instant.EPOCH,
+                            FakeElection.TOKEN,
+                            () -> jobs.jobs().get(0).invokeFromJob(call -> call.proceed()));
             assertThat(endpoint.run("Again.run")).isEqualTo(Map.of("done", true));
             assertThat(again.answers())
                     .hasSize(4)

@@ -404,8 +404,8 @@ abstract class FenceContract {
                 throw new IllegalStateException("a failure of the application");
             }
         };
-        commits(() -> caller.executeWithoutResult(
-                status -> phase.call(() -> commits(() -> method.executeWithoutResult(inner -> body.run())))));
+        commits(() -> caller.executeWithoutResult(status ->
+                phase.call(() -> commits(() -> method.executeWithoutResult(inner -> body.run())))));
         return isFenced.get();
     }
 
@@ -416,8 +416,8 @@ abstract class FenceContract {
         TransactionTemplate own = new TransactionTemplate(instance.transactions.getTransactionManager());
         own.setPropagationBehavior(Propagation.REQUIRES_NEW.value());
         List<Throwable> refusals = new ArrayList<>();
-        instance.transactions.executeWithoutResult(
-                status -> phase.call(() -> refusals.add(catchThrowable(() -> own.executeWithoutResult(inner -> {
+        instance.transactions.executeWithoutResult(status ->
+                phase.call(() -> refusals.add(catchThrowable(() -> own.executeWithoutResult(inner -> {
                     instance.fence.atCommit("orders", 1);
                     outside.update("UPDATE regente_fencing SET token = 2");
                 })))));
@@ -435,8 +435,8 @@ abstract class FenceContract {
                 }))
                 .isInstanceOf(StaleTokenException.class);
         for (Phase write : List.of(Phase.BODY, Phase.BEFORE_COMPLETION)) {
-            assertThatThrownBy(
-                            () -> instance.transactions.executeWithoutResult(status -> Phase.BEFORE_COMMIT.call(() -> {
+            assertThatThrownBy(() ->
+                            instance.transactions.executeWithoutResult(status -> Phase.BEFORE_COMMIT.call(() -> {
                                 assertThatThrownBy(() -> instance.fence.atCommit("orders", 1))
                                         .isInstanceOf(StaleTokenException.class);
                                 write.call(() -> instance.ship(1));

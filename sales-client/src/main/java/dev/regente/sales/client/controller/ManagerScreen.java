@@ -24,27 +24,25 @@ record ManagerScreen(SalesClient client, UserPrompter dialog) implements Interac
         if (chosen.isEmpty()) {
             return false;
         }
-        boolean answered =
-                switch (chosen.get().id()) {
-                    case "void" -> voidSale();
-                    case "user" -> addUser();
-                    case "close" -> closeUser();
-                    default -> showReport(chosen.get().id());
-                };
+        boolean answered = switch (chosen.get().id()) {
+            case "void" -> voidSale();
+            case "user" -> addUser();
+            case "close" -> closeUser();
+            default -> showReport(chosen.get().id());
+        };
         return !answered || !dialog.confirmLeave();
     }
 
     /** Asks for the parameters of a report and shows it. Returns false if the user cancelled. */
     private boolean showReport(String id) throws SalesException, UserPrompter.EndOfInput {
-        ReportQuery query =
-                switch (id) {
-                    case "seller" -> askForQuery(Kind.SELLER, chooseCatalogEntry("seller", client.fetchSellers()));
-                    case "store" -> askForQuery(Kind.STORE, chooseCatalogEntry("store", client.fetchStores()));
-                    case "chain" -> askForQuery(Kind.CHAIN, chooseCatalogEntry("chain", client.fetchChains()));
-                    case "network" -> askForPeriodQuery(Kind.NETWORK, null);
-                    case "best-store" -> ReportQuery.of(Kind.BEST_STORE);
-                    default -> ReportQuery.of(Kind.BEST_SELLER);
-                };
+        ReportQuery query = switch (id) {
+            case "seller" -> askForQuery(Kind.SELLER, chooseCatalogEntry("seller", client.fetchSellers()));
+            case "store" -> askForQuery(Kind.STORE, chooseCatalogEntry("store", client.fetchStores()));
+            case "chain" -> askForQuery(Kind.CHAIN, chooseCatalogEntry("chain", client.fetchChains()));
+            case "network" -> askForPeriodQuery(Kind.NETWORK, null);
+            case "best-store" -> ReportQuery.of(Kind.BEST_STORE);
+            default -> ReportQuery.of(Kind.BEST_SELLER);
+        };
         if (query != null) {
             dialog.show(new ReportView(dialog.texts()).formatReport(query.kind(), client.fetchReport(query)));
         }

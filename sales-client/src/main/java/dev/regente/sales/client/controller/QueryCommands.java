@@ -121,13 +121,12 @@ public final class QueryCommands {
             given.add(selection.store == null ? "" : "--store");
             given.add(selection.chain == null ? "" : "--chain");
             given.removeIf(String::isEmpty);
-            String needed =
-                    switch (kind) {
-                        case SELLER -> "--cpf";
-                        case STORE -> "--store";
-                        case CHAIN -> "--chain";
-                        default -> "";
-                    };
+            String needed = switch (kind) {
+                case SELLER -> "--cpf";
+                case STORE -> "--store";
+                case CHAIN -> "--chain";
+                default -> "";
+            };
             if (!needed.isEmpty() && !given.remove(needed)) {
                 throw usageError(kind.externalName() + " needs " + needed);
             }

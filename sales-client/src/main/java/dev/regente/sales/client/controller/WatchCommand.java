@@ -51,16 +51,14 @@ public final class WatchCommand extends SalesAction {
 
         @Override
         public boolean onEvent(NodeAddress from, String name, JsonNode data) {
-            String text =
-                    switch (name) {
-                        case "cluster" -> trackAndFormatCluster(data);
-                        case "election" -> formatElectionEvent(data);
-                        case "sale" -> formatSale(data);
-                        case "skipped" ->
-                            texts().formatMessage(
-                                            "watch.skipped", data.path("sales").asLong());
-                        default -> "";
-                    };
+            String text = switch (name) {
+                case "cluster" -> trackAndFormatCluster(data);
+                case "election" -> formatElectionEvent(data);
+                case "sale" -> formatSale(data);
+                case "skipped" ->
+                    texts().formatMessage("watch.skipped", data.path("sales").asLong());
+                default -> "";
+            };
             if (!text.isEmpty()) {
                 print(from, name, data, text);
             }

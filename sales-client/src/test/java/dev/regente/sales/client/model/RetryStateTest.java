@@ -49,15 +49,13 @@ class RetryStateTest {
         String[] upload = kind.split("KB@", -1);
         boolean hasSize = upload.length > 1;
         int bytes = hasSize ? Integer.parseInt(upload[0]) * 1000 : 0;
-        ApiRequest request =
-                switch (hasSize ? "sized" : kind) {
-                    case "sized" ->
-                        ApiRequest.forRecordingSales("/api/batches", new TextNode("x".repeat(bytes - 2)), "token");
-                    case "sale" -> ApiRequest.forRecordingSales("/api/sales", null, "token");
-                    case "batch" -> ApiRequest.forRecordingSales("/api/batches", null, "token");
-                    case "password" -> ApiRequest.forWrite("/api/session/password", null, "token");
-                    default -> ApiRequest.forRead(kind, "token");
-                };
+        ApiRequest request = switch (hasSize ? "sized" : kind) {
+            case "sized" -> ApiRequest.forRecordingSales("/api/batches", new TextNode("x".repeat(bytes - 2)), "token");
+            case "sale" -> ApiRequest.forRecordingSales("/api/sales", null, "token");
+            case "batch" -> ApiRequest.forRecordingSales("/api/batches", null, "token");
+            case "password" -> ApiRequest.forWrite("/api/session/password", null, "token");
+            default -> ApiRequest.forRead(kind, "token");
+        };
         String[] others = b.split(", ", -1);
         Network network = new Network(
                 Map.of(A, a, B, others[0], C, others.length > 1 ? others[1] : "follower"),

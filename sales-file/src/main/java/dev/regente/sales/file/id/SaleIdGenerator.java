@@ -187,15 +187,14 @@ public final class SaleIdGenerator {
             if (text.length() > MAX_LENGTHS.getOrDefault(field, Integer.MAX_VALUE)) {
                 return false;
             }
-            String plain =
-                    switch (field) {
-                        case ID -> text.isEmpty() || VALID_ID.matcher(text).matches() ? text : null;
-                        case STORE -> text.isEmpty() ? null : text;
-                        case AMOUNT -> amounts.apply(text);
-                        case DATE -> days.apply(text);
-                        case SELLER -> sellers.apply(text);
-                        default -> text;
-                    };
+            String plain = switch (field) {
+                case ID -> text.isEmpty() || VALID_ID.matcher(text).matches() ? text : null;
+                case STORE -> text.isEmpty() ? null : text;
+                case AMOUNT -> amounts.apply(text);
+                case DATE -> days.apply(text);
+                case SELLER -> sellers.apply(text);
+                default -> text;
+            };
             if (plain == null) {
                 return false;
             }

@@ -247,13 +247,12 @@ public final class SaleParser {
 
     private void checkFields(FileFormat format) throws InvalidLineException {
         if (line.fault() != null) {
-            String detail =
-                    switch (line.fault()) {
-                        case "line-too-long" -> "the line is longer than 2000 characters";
-                        case "line-quotes" -> "a field has text after a closing quote";
-                        case "line-cut" -> "the file ends in the middle of this line";
-                        default -> "a quote is not closed";
-                    };
+            String detail = switch (line.fault()) {
+                case "line-too-long" -> "the line is longer than 2000 characters";
+                case "line-quotes" -> "a field has text after a closing quote";
+                case "line-cut" -> "the file ends in the middle of this line";
+                default -> "a quote is not closed";
+            };
             throw new InvalidLineException(
                     line.fault().equals("line-open-quote") ? "line-quotes" : line.fault(), detail);
         }

@@ -87,8 +87,9 @@ public final class AmountColumnDetector {
 
     /** Returns the answer that chooses the amount column, if the numbers leave no doubt about it. */
     public Optional<String> findCertainAnswer() {
-        return compareColumns().findCertainTotal().map(total -> takeAsAmount(total.index())
-                .answer());
+        return compareColumns()
+                .findCertainTotal()
+                .map(total -> takeAsAmount(total.index()).answer());
     }
 
     private Candidate takeAsAmount(int index) {

@@ -180,8 +180,9 @@ final class OrderTotalDetector {
     }
 
     private boolean differsFromPreviousItem(AmbiguityDetector.Entry entry) {
-        if (instalments.stream().anyMatch(index -> !ColumnMapping.cellAt(entry.cells(), index)
-                .equals(ColumnMapping.cellAt(last.cells(), index)))) {
+        if (instalments.stream()
+                .anyMatch(index -> !ColumnMapping.cellAt(entry.cells(), index)
+                        .equals(ColumnMapping.cellAt(last.cells(), index)))) {
             return true;
         }
         if (columns.hasField(SaleField.PRODUCT)) {

@@ -158,14 +158,12 @@ final class UnknownValueDetector {
         }
         boolean isUnlabelledReturn = entry.counted() < 0 && !isAdditionalItem && !isLabelledReturn(entry);
         for (ColumnStats column : tracked.values()) {
-            boolean isOfInterest =
-                    switch (column.topic) {
-                        case OTHER -> false;
-                        case DESCRIPTIONS -> !column.hasTooManyValues || column.isStatement;
-                        case UNKNOWN ->
-                            !column.hasTooManyValues || column.isStatement || meanings.hasAnswerFor(column.index);
-                        default -> true;
-                    };
+            boolean isOfInterest = switch (column.topic) {
+                case OTHER -> false;
+                case DESCRIPTIONS -> !column.hasTooManyValues || column.isStatement;
+                case UNKNOWN -> !column.hasTooManyValues || column.isStatement || meanings.hasAnswerFor(column.index);
+                default -> true;
+            };
             if (!isOfInterest && column.index != cause) {
                 continue;
             }

@@ -86,7 +86,8 @@ public record CatalogRoutes(SalesGateway api) {
      * random id, so each request adds a new object.
      */
     private static String parseOrGenerateId(JsonBody body) {
-        return InputValidation.checkId("id", body.readOptionalText("id").orElseGet(() -> UUID.randomUUID()
-                .toString()));
+        return InputValidation.checkId(
+                "id",
+                body.readOptionalText("id").orElseGet(() -> UUID.randomUUID().toString()));
     }
 }

@@ -65,22 +65,21 @@ public final class Problem extends RuntimeException {
 
     /** Creates the error for a command that was declined because it breaks a business rule. */
     public static Problem of(Decision.Declined declined) {
-        int status =
-                switch (declined.reason()) {
-                    case UNKNOWN_STORE, UNKNOWN_CHAIN, UNKNOWN_SALE, UNKNOWN_IMPORT -> 404;
-                    case UNKNOWN_USER, ACCOUNT_CLOSED -> 401;
-                    case CPF_TAKEN,
-                            OTHER_CONTENT,
-                            ALREADY_VOID,
-                            MANAGER_EXISTS,
-                            NOT_EMPTY,
-                            RETURN_TOO_LARGE,
-                            HAS_RETURNS,
-                            OWN_ACCOUNT -> 409;
-                    case NOT_A_MANAGER, NOT_A_SELLER -> 403;
-                    case FUTURE_DATE, EXPIRED -> 400;
-                    case LOCKED -> 429;
-                };
+        int status = switch (declined.reason()) {
+            case UNKNOWN_STORE, UNKNOWN_CHAIN, UNKNOWN_SALE, UNKNOWN_IMPORT -> 404;
+            case UNKNOWN_USER, ACCOUNT_CLOSED -> 401;
+            case CPF_TAKEN,
+                    OTHER_CONTENT,
+                    ALREADY_VOID,
+                    MANAGER_EXISTS,
+                    NOT_EMPTY,
+                    RETURN_TOO_LARGE,
+                    HAS_RETURNS,
+                    OWN_ACCOUNT -> 409;
+            case NOT_A_MANAGER, NOT_A_SELLER -> 403;
+            case FUTURE_DATE, EXPIRED -> 400;
+            case LOCKED -> 429;
+        };
         return retryLater(status, declined.reason().code(), status == 429 ? 60 : 0, declined.detail());
     }
 

@@ -208,12 +208,14 @@ public final class ServerMetrics {
     }
 
     public void recordRequest(String method, String route, int status, long nanos) {
-        requests.computeIfAbsent(new RequestLabels(method, route, status), any -> Timer.builder("regente.http.requests")
-                        .description("Time from the start of a request to the last byte of its response")
-                        .tag("method", method)
-                        .tag("route", route)
-                        .tag("status", Integer.toString(status))
-                        .register(registry))
+        requests.computeIfAbsent(
+                        new RequestLabels(method, route, status),
+                        any -> Timer.builder("regente.http.requests")
+                                .description("Time from the start of a request to the last byte of its response")
+                                .tag("method", method)
+                                .tag("route", route)
+                                .tag("status", Integer.toString(status))
+                                .register(registry))
                 .record(nanos, TimeUnit.NANOSECONDS);
     }
 

@@ -30,8 +30,9 @@ class SlowClientGuardTest {
         }
 
         void pass(long millis) {
-            List.copyOf(due).stream().filter(one -> one.millis() <= millis).forEach(one -> one.task()
-                    .run());
+            List.copyOf(due).stream()
+                    .filter(one -> one.millis() <= millis)
+                    .forEach(one -> one.task().run());
         }
     }
 

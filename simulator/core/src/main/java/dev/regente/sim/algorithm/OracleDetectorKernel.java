@@ -94,12 +94,11 @@ public final class OracleDetectorKernel implements Kernel<ElectionMessage> {
      * was restarted.
      */
     private boolean restartTimerIfPeerIsUp(String timer, Host<ElectionMessage> host) {
-        boolean running =
-                switch (timer) {
-                    case LEADER_SILENT -> leader() != null && !isLeader() && !suspected.contains(leader());
-                    case ANSWER -> !suspected.containsAll(higher);
-                    default -> false;
-                };
+        boolean running = switch (timer) {
+            case LEADER_SILENT -> leader() != null && !isLeader() && !suspected.contains(leader());
+            case ANSWER -> !suspected.containsAll(higher);
+            default -> false;
+        };
         if (running) {
             long nanos = timer.equals(ANSWER) ? timeoutNanos / 2 : timeoutNanos;
             host.startTimer(timer, nanos, nanos);

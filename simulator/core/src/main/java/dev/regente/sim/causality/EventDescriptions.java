@@ -85,9 +85,10 @@ final class EventDescriptions {
                 .append(" to ")
                 .append(whom)
                 .append(what.fate()));
-        o.written().stream().map(Occurrence.Written::store).distinct().forEach(store -> text.append(
-                        "; writes to the store ")
-                .append(store));
+        o.written().stream()
+                .map(Occurrence.Written::store)
+                .distinct()
+                .forEach(store -> text.append("; writes to the store ").append(store));
         List<String> notices = o.notices().stream()
                 .filter(routineNotice.negate())
                 .map(notice -> abbreviate(notice.toString()))

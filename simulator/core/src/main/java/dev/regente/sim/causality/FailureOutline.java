@@ -103,17 +103,16 @@ public final class FailureOutline implements Checker {
             String token = elected.token() == 0 ? "" : " with token " + elected.token();
             steps.add(new Step(o.atNanos(), Kind.LEADER, o.node() + " becomes the leader" + token, Set.of()));
         } else if (notice instanceof ElectionNotice.Revoked revoked) {
-            String why =
-                    switch (revoked.reason()) {
-                        case QUORUM_LOST -> "its leadership was not confirmed in time";
-                        case HANDED_OFF -> "it transferred the leadership";
-                        case STEPPED_DOWN -> "it was asked to step down, or its task failed";
-                        case RENEWED -> "it takes a new token";
-                        case CLOCK_GAP -> "its clock stood still";
-                        case SUPERSEDED -> "it learned of a newer election";
-                        case CLOSED -> "it shuts down";
-                        case STORAGE_FAILED -> "its disk failed";
-                    };
+            String why = switch (revoked.reason()) {
+                case QUORUM_LOST -> "its leadership was not confirmed in time";
+                case HANDED_OFF -> "it transferred the leadership";
+                case STEPPED_DOWN -> "it was asked to step down, or its task failed";
+                case RENEWED -> "it takes a new token";
+                case CLOCK_GAP -> "its clock stood still";
+                case SUPERSEDED -> "it learned of a newer election";
+                case CLOSED -> "it shuts down";
+                case STORAGE_FAILED -> "its disk failed";
+            };
             steps.add(new Step(o.atNanos(), Kind.LEADER, o.node() + " is no longer the leader: " + why, Set.of()));
         }
     }

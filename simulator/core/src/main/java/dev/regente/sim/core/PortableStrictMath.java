@@ -185,12 +185,11 @@ final class PortableStrictMath {
      * @param left the result of the subtraction
      */
     private static boolean losesPrecision(int size, int quarters, double left, int bits) {
-        int multiple =
-                switch (quarters) {
-                    case 2 -> 0x400921FB;
-                    case 3 -> 0x4012D97C;
-                    default -> 0x401921FB;
-                };
+        int multiple = switch (quarters) {
+            case 2 -> 0x400921FB;
+            case 3 -> 0x4012D97C;
+            default -> 0x401921FB;
+        };
         return size == multiple && (size >> 20) - (highWord(left) >> 20 & 0x7FF) > bits;
     }
 

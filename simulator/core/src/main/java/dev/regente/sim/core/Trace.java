@@ -39,10 +39,11 @@ public final class Trace implements Checker {
                 effects.append(" (").append(formatConstant(sent.fate())).append(')');
             }
         }
-        o.written().forEach(write -> effects.append("  write ")
-                .append(write.store())
-                .append(" #")
-                .append(write.ticket()));
+        o.written()
+                .forEach(write -> effects.append("  write ")
+                        .append(write.store())
+                        .append(" #")
+                        .append(write.ticket()));
         o.notices().forEach(notice -> effects.append("  *").append(notice));
         o.explanations().forEach(why -> effects.append("  \"").append(why).append('"'));
         if (o.failure() != null) {

@@ -277,12 +277,11 @@ public final class InteractiveRun {
         requireEvent(event);
         List<Move> kept = new ArrayList<>(pointAfterEvent(event).moves());
         for (Move move : moves().subList(kept.size(), moves().size())) {
-            boolean isWithoutEvent =
-                    switch (move.action()) {
-                        case WAIT -> move.what() <= nanos;
-                        case DELAY, JOIN, LEAVE -> true;
-                        default -> false;
-                    };
+            boolean isWithoutEvent = switch (move.action()) {
+                case WAIT -> move.what() <= nanos;
+                case DELAY, JOIN, LEAVE -> true;
+                default -> false;
+            };
             if (move.atEvents() > event + 1 || !isWithoutEvent) {
                 break;
             }

@@ -173,13 +173,12 @@ public final class PropositionEvaluator implements Checker {
     }
 
     private static boolean matchesNotice(Proposition what, NodeId node, Notice notice) {
-        NodeId about =
-                switch (what.name()) {
-                    case "elected" -> notice instanceof ElectionNotice.Elected ? node : null;
-                    case "revoked" -> notice instanceof ElectionNotice.Revoked ? node : null;
-                    case "trusted" -> notice instanceof ElectionNotice.Trusted trusted ? trusted.peer() : null;
-                    default -> notice instanceof ElectionNotice.Suspected suspected ? suspected.peer() : null;
-                };
+        NodeId about = switch (what.name()) {
+            case "elected" -> notice instanceof ElectionNotice.Elected ? node : null;
+            case "revoked" -> notice instanceof ElectionNotice.Revoked ? node : null;
+            case "trusted" -> notice instanceof ElectionNotice.Trusted trusted ? trusted.peer() : null;
+            default -> notice instanceof ElectionNotice.Suspected suspected ? suspected.peer() : null;
+        };
         return about != null && matchesNode(what, about);
     }
 

@@ -181,16 +181,15 @@ final class NodeHealth implements Checker {
         }
         boolean isUnhealthyNode = node != null && isUnhealthy(node);
         boolean hasSlowNode = unhealthy.stream().anyMatch(this::isSlow);
-        boolean isPromised =
-                switch (property) {
-                    case BOUND -> hasHealthyQuorum();
-                    case "agreed-leader" -> (hasHealthyQuorum() || canFoundCluster()) && !doHealthyNodesAgree();
-                    case "followed-within-bound", "no-votes-when-cut-off", "warned-before-loss" -> !isUnhealthyNode;
-                    case "undisturbed-lead", "stable-leader" -> node == null || reachesHealthyQuorum(node);
-                    case "terms-bounded", "leader-changes-bounded" -> hasHealthyQuorum();
-                    case "one-leader-once-connected" -> hasHealthyQuorum() && !hasSlowNode;
-                    default -> true;
-                };
+        boolean isPromised = switch (property) {
+            case BOUND -> hasHealthyQuorum();
+            case "agreed-leader" -> (hasHealthyQuorum() || canFoundCluster()) && !doHealthyNodesAgree();
+            case "followed-within-bound", "no-votes-when-cut-off", "warned-before-loss" -> !isUnhealthyNode;
+            case "undisturbed-lead", "stable-leader" -> node == null || reachesHealthyQuorum(node);
+            case "terms-bounded", "leader-changes-bounded" -> hasHealthyQuorum();
+            case "one-leader-once-connected" -> hasHealthyQuorum() && !hasSlowNode;
+            default -> true;
+        };
         return isPromised
                 ? null
                 : OUTSIDE + Assumption.ANSWERS_IN_TIME + ": "

@@ -9,8 +9,9 @@ import java.util.Locale;
 final class MemberSettings {
     static final ValueFormat<Roster.Role> ROLE = ValueFormat.textMatching(
                     "voter", "voter|witness|observer", "\"{}\" is not a role; write voter, witness or observer")
-            .convertedWith(text -> Roster.Role.valueOf(text.toUpperCase(Locale.ROOT)), role -> role.name()
-                    .toLowerCase(Locale.ROOT));
+            .convertedWith(
+                    text -> Roster.Role.valueOf(text.toUpperCase(Locale.ROOT)),
+                    role -> role.name().toLowerCase(Locale.ROOT));
     static final ValueFormat<Integer> PRIORITY =
             ValueFormat.of("0", MemberSettings::parsePriority, Object::toString, "{'type': 'integer'}");
 

@@ -59,12 +59,11 @@ public final class Units {
             throw new IllegalArgumentException(
                     "\"" + text + "\" is not a valid proportion; write it like 1% or 200ppm (units: %, ppm, ppb)");
         }
-        long unit =
-                switch (matcher.group(2)) {
-                    case "%" -> 10_000_000;
-                    case "ppm" -> 1_000;
-                    default -> 1;
-                };
+        long unit = switch (matcher.group(2)) {
+            case "%" -> 10_000_000;
+            case "ppm" -> 1_000;
+            default -> 1;
+        };
         return toLongExact(text, new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit)));
     }
 

@@ -135,8 +135,9 @@ class ReplaceTest {
 
     @Test
     void forcedReplaceMayGrantATermTwice() {
-        assertThat(replaceWhileThreeIsUnreachable(true)).singleElement().satisfies(each -> assertThat(each.property())
-                .isIn("one-holder-per-term", "one-leader-per-term"));
+        assertThat(replaceWhileThreeIsUnreachable(true))
+                .singleElement()
+                .satisfies(each -> assertThat(each.property()).isIn("one-holder-per-term", "one-leader-per-term"));
     }
 
     @Test

@@ -31,8 +31,9 @@ class StaleDiskTest {
             Scenario scenario = MutantSchedules.STALE_DISK.scenario(seed);
             Simulation world = new ScenarioRun(new ElectionSystem(), scenario).prepare(Choices.seeded(seed));
             world.run(scenario.untilNanos());
-            assertThat(world.violations()).as("seed %s", seed).noneMatch(each -> each.property()
-                    .equals("one-leader-once-connected"));
+            assertThat(world.violations())
+                    .as("seed %s", seed)
+                    .noneMatch(each -> each.property().equals("one-leader-once-connected"));
             NodeId first = scenario.firstVoters().get(0);
             List<NodeId> others =
                     world.nodes().stream().filter(each -> !each.equals(first)).toList();

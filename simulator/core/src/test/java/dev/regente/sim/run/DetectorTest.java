@@ -81,8 +81,9 @@ class DetectorTest {
                         .as("%s, seed %d: three nodes are left and agree", algorithm, seed)
                         .isNotNull();
                 Scenario timeout = scenario.with(scenario.cluster().with(Detector.TIMEOUT));
-                mistaken += new ScenarioRun(timeout).run().findings().stream().anyMatch(finding -> finding.property()
-                                .equals("one-leader-at-a-time"))
+                mistaken += new ScenarioRun(timeout)
+                                .run().findings().stream()
+                                        .anyMatch(finding -> finding.property().equals("one-leader-at-a-time"))
                         ? 1
                         : 0;
             }

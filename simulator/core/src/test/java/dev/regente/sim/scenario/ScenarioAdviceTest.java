@@ -213,11 +213,14 @@ class ScenarioAdviceTest {
                         .forEach(blocks::add);
             }
         }
-        assertThat(blocks).hasSizeGreaterThan(12).allMatch(block -> places.stream()
-                .map(place ->
-                        (place.startsWith("faults") || place.startsWith("network") ? "cluster: { nodes: 5 }\n" : "")
+        assertThat(blocks)
+                .hasSizeGreaterThan(12)
+                .allMatch(block -> places.stream()
+                        .map(place -> (place.startsWith("faults") || place.startsWith("network")
+                                        ? "cluster: { nodes: 5 }\n"
+                                        : "")
                                 + place.formatted(block))
-                .anyMatch(yaml -> catchThrowable(() -> ScenarioYaml.read("x", yaml)) == null));
+                        .anyMatch(yaml -> catchThrowable(() -> ScenarioYaml.read("x", yaml)) == null));
     }
 
     @Test

@@ -176,16 +176,17 @@ class CaptionProperties {
             text.lines().filter(line -> !line.isEmpty()).forEach(moment::checkSentence);
             moment.checkMessages(round.get("panel").asText(), text);
         }
-        Statistics.label("sentence").coverage(counts -> Stream.of(
-                        "send to the next node",
-                        "send to all",
-                        "send to N",
-                        "get no answer from N",
-                        "get no answer from the next node",
-                        "come back",
-                        "crash",
-                        "answer OK")
-                .forEach(kind -> counts.checkPattern(kind + ".*").count(count -> count >= 5)));
+        Statistics.label("sentence")
+                .coverage(counts -> Stream.of(
+                                "send to the next node",
+                                "send to all",
+                                "send to N",
+                                "get no answer from N",
+                                "get no answer from the next node",
+                                "come back",
+                                "crash",
+                                "answer OK")
+                        .forEach(kind -> counts.checkPattern(kind + ".*").count(count -> count >= 5)));
         Statistics.label("content")
                 .coverage(counts -> counts.check("only in the text").count(count -> count >= 1));
     }
@@ -310,8 +311,9 @@ class CaptionProperties {
                     trace.did(node, at, "follows", parseNodes(claim).get(0));
                 case "answer OK" -> trace.sentBy(node, at).anyMatch(sent -> is(sent, "OK"));
                 case "send" ->
-                    findNamed(node, claim).stream().allMatch(to -> trace.sentBy(node, at)
-                            .anyMatch(sent -> sent.to() == to && is(sent, message)));
+                    findNamed(node, claim).stream()
+                            .allMatch(to ->
+                                    trace.sentBy(node, at).anyMatch(sent -> sent.to() == to && is(sent, message)));
                 case "discard", "stop", "get their" ->
                     trace.receivedBy(node, at).anyMatch(got -> is(got, message));
                 case "get no answer from" ->
@@ -357,8 +359,9 @@ class CaptionProperties {
                 return trace.sentBy(node, at)
                                 .filter(sent -> is(sent, "OK"))
                                 .allMatch(sent -> exercise.beats(node, sent.to()))
-                        && named.stream().allMatch(to -> trace.sentBy(node, at)
-                                .anyMatch(sent -> sent.to() == to && is(sent, "OK")));
+                        && named.stream()
+                                .allMatch(to ->
+                                        trace.sentBy(node, at).anyMatch(sent -> sent.to() == to && is(sent, "OK")));
             } else if (reason.endsWith("in the list")) {
                 // A node that has skipped all others keeps the list that it sent last.
                 Stream<Message> skipped = trace.sentBy(node, at - TIMEOUT)

@@ -44,8 +44,9 @@ class UsualExercisesTest {
                         .as(yaml)
                         .containsExactly(algorithm.equals(ONLY_STARTERS) ? highestStarter : highest);
                 assertThat(answer.allAgreeOnLeader()).as(yaml).isTrue();
-                assertThat(outcome.findings()).as(yaml).allMatch(finding -> finding.detail()
-                        .contains("no-restart"));
+                assertThat(outcome.findings())
+                        .as(yaml)
+                        .allMatch(finding -> finding.detail().contains("no-restart"));
             }
         }
     }

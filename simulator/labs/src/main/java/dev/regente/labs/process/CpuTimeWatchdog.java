@@ -73,7 +73,7 @@ public final class CpuTimeWatchdog extends TimerTask {
             return;
         }
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long used = threads.getThreadCpuTime(worker.getId());
+        long used = threads.getThreadCpuTime(worker.threadId());
         if (now != seen) {
             seen = now;
             usedBefore = used;

@@ -132,8 +132,9 @@ public final class ArchiveReader {
      */
     private static boolean hasUtf8Names(Path file) throws IOException {
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {
-            return zip.stream().limit(SubmissionSources.MAX_ENTRIES + 1).allMatch(entry -> !entry.getName()
-                    .isEmpty());
+            return zip.stream()
+                    .limit(SubmissionSources.MAX_ENTRIES + 1)
+                    .allMatch(entry -> !entry.getName().isEmpty());
         } catch (ZipException | IllegalArgumentException e) {
             return false;
         }

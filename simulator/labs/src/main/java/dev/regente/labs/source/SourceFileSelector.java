@@ -43,8 +43,9 @@ public final class SourceFileSelector {
         this.starters = starters;
         this.texts = texts;
         for (JavaSource file : all) {
-            file.types().forEach(type -> byType.computeIfAbsent(type, first -> new ArrayList<>())
-                    .add(file));
+            file.types()
+                    .forEach(type -> byType.computeIfAbsent(type, first -> new ArrayList<>())
+                            .add(file));
         }
     }
 

@@ -10,7 +10,7 @@ import org.objectweb.asm.ClassReader;
 
 class ClassCompilerTest {
     @ParameterizedTest
-    @ValueSource(ints = {17, 27, 28, 40})
+    @ValueSource(ints = {25, 27, 28, 40})
     void asmReadsWhatAnyJdkIsToldToWrite(int jdk) throws Exception {
         List<String> options = ClassCompiler.buildOptions(jdk);
         int release =

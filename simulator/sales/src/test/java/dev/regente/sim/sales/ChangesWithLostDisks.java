@@ -71,12 +71,11 @@ final class ChangesWithLostDisks {
         List<NodeId> others = new ArrayList<>(peers);
         NodeId away = removeAny(others);
         NodeId witness = others.get(draw.choose(others.size()));
-        long awayFrom =
-                switch (draw.choose(3)) {
-                    case 0 -> addThirdVoter(away, witness);
-                    case 1 -> removeThirdVoter(away, witness);
-                    default -> now + draw.between(0, 40 * MILLI);
-                };
+        long awayFrom = switch (draw.choose(3)) {
+            case 0 -> addThirdVoter(away, witness);
+            case 1 -> removeThirdVoter(away, witness);
+            default -> now + draw.between(0, 40 * MILLI);
+        };
         now = awayFrom + draw.between(200 * MILLI, 3 * SECOND);
         others.add(victim);
         faults.add(new Fault.Partition(awayFrom, List.of(List.of(away), others), now));

@@ -52,10 +52,11 @@ class ChangingMembersTest {
     @Test
     void entriesAreLostWhenChangesDoNotWaitForTheLog() {
         SalesNodeSystem system = new SalesNodeSystem(Set.of(ReplicaRule.LOG_BEFORE_MEMBERS));
-        assertThat(LongStream.range(110, 2_000).anyMatch(seed -> !new ScenarioRun(system, scenario(seed))
-                        .run()
-                        .violations()
-                        .isEmpty()))
+        assertThat(LongStream.range(110, 2_000)
+                        .anyMatch(seed -> !new ScenarioRun(system, scenario(seed))
+                                .run()
+                                .violations()
+                                .isEmpty()))
                 .isTrue();
     }
 }

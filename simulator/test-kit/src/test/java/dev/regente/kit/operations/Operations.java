@@ -187,10 +187,12 @@ final class Operations {
             leader.database.setDown(true);
         }
         leader.close();
-        judge.await("a majority elects a successor", () -> cluster.names.stream()
-                .filter(name -> cluster.findLeader(name).isEmpty())
-                .map(name -> "nobody leads '" + name + "' after " + leader)
-                .findFirst());
+        judge.await(
+                "a majority elects a successor",
+                () -> cluster.names.stream()
+                        .filter(name -> cluster.findLeader(name).isEmpty())
+                        .map(name -> "nobody leads '" + name + "' after " + leader)
+                        .findFirst());
         return true;
     }
 

@@ -129,7 +129,8 @@ final class ReplayCommand extends SimSubcommand {
         Optional<String> goneViolation = Optional.of("the recorded violation no longer occurs")
                 .filter(text -> !recorded.violation().equals(RunFile.NO_VIOLATION));
         printer.printVerdict(
-                result.outcome(), goneViolation.or(() -> exercise.map(ExerciseResultRecorder::computeAnswer)
+                result.outcome(),
+                goneViolation.or(() -> exercise.map(ExerciseResultRecorder::computeAnswer)
                         .flatMap(new RoundCaptions(false)::describeProblem)));
         return judge(recorded, result.outcome());
     }

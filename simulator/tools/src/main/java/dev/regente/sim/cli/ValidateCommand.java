@@ -147,8 +147,9 @@ final class ValidateCommand extends SimSubcommand {
         try {
             // Ctrl-C stops TLC as well as this JVM. This hook delays the JVM's exit, for at most 30 seconds, until the
             // finally block below has deleted the temporary files.
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> deleted.completeOnTimeout(null, 30, TimeUnit.SECONDS)
-                    .join()));
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(() -> deleted.completeOnTimeout(null, 30, TimeUnit.SECONDS)
+                            .join()));
             return validation.check(tlc, temporary, progress::printIfDue);
         } finally {
             try {

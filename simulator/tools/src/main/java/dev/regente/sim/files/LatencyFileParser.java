@@ -234,8 +234,9 @@ final class LatencyFileParser {
                     .filter(row -> row.cell(columnIndex).contains(sign))
                     .toList();
             if (largestWhole < 0
-                    || !signed.stream().allMatch(row -> GROUPS.matcher(row.cell(columnIndex))
-                            .find())) {
+                    || !signed.stream()
+                            .allMatch(
+                                    row -> GROUPS.matcher(row.cell(columnIndex)).find())) {
                 continue;
             }
             for (Row row : signed) {

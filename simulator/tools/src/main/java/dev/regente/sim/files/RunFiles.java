@@ -18,7 +18,7 @@ public final class RunFiles {
         Path absolute = file.toAbsolutePath();
         Files.createDirectories(absolute.getParent());
         String suffix =
-                ProcessHandle.current().pid() + "-" + Thread.currentThread().getId();
+                ProcessHandle.current().pid() + "-" + Thread.currentThread().threadId();
         Path temporary = absolute.resolveSibling("." + absolute.getFileName() + "." + suffix + ".tmp");
         try {
             Files.writeString(temporary, run.toText());

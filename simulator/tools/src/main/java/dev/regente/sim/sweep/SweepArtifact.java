@@ -105,7 +105,7 @@ public final class SweepArtifact {
 
                 ## Repeat it
 
-                You need Java 17 or later, and Regente in the version of `environment.txt`. In this folder, run:
+                You need Java 25 or later, and Regente in the version of `environment.txt`. In this folder, run:
 
                 ```
                 regente sim sweep scenario.yaml --out again

@@ -33,8 +33,9 @@ final class SweepTotals {
             new Remark(
                     "passed with a finding (firstFinding)",
                     row -> row.path("findings").asInt() > 0 && row.get("held").asBoolean()),
-            new Remark("without the event of stop (stopped)", row -> !row.path("stopped")
-                    .asBoolean(true)));
+            new Remark(
+                    "without the event of stop (stopped)",
+                    row -> !row.path("stopped").asBoolean(true)));
 
     private static final class Counts {
         final int[] remarks = new int[REMARKS.size()];

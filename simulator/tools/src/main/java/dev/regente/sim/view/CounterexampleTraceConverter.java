@@ -111,12 +111,11 @@ public final class CounterexampleTraceConverter {
         NodeId node = step.node();
         String kind = toEventKind(step);
         String name = node + " ";
-        String otherwise =
-                switch (kind) {
-                    case "dropped" -> "lost";
-                    case "crashed" -> turn.words().replaceFirst("^" + name, "");
-                    default -> "";
-                };
+        String otherwise = switch (kind) {
+            case "dropped" -> "lost";
+            case "crashed" -> turn.words().replaceFirst("^" + name, "");
+            default -> "";
+        };
         String what = Event.describeSubject(step.event(), otherwise);
         Counterexample.NumberedMessage message = turn.received();
         int cause = causes.getOrDefault(message == null ? node + what : message.number(), -1);

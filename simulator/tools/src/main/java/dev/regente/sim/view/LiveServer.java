@@ -131,15 +131,14 @@ public final class LiveServer implements AutoCloseable {
             if (body.length > MAX_BYTES) {
                 throw new IllegalArgumentException("the request has more than " + MAX_BYTES + " bytes");
             }
-            String answer =
-                    switch (what) {
-                        case "POST /do" -> session.performAction(request);
-                        case "POST /open" -> session.openRun(request);
-                        case "POST /describe" ->
-                            InteractiveRunSession.describe(
-                                    YamlTree.parse("the request", request).text());
-                        default -> session.reportState(0);
-                    };
+            String answer = switch (what) {
+                case "POST /do" -> session.performAction(request);
+                case "POST /open" -> session.openRun(request);
+                case "POST /describe" ->
+                    InteractiveRunSession.describe(
+                            YamlTree.parse("the request", request).text());
+                default -> session.reportState(0);
+            };
             sendResponse(exchange, 200, "application/json", answer);
         } catch (InteractiveRunSession.StaleVersionException e) {
             sendResponse(exchange, 409, "text/plain", e.getMessage() + "\n");

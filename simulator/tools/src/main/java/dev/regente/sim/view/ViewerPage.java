@@ -143,10 +143,12 @@ public final class ViewerPage implements AutoCloseable {
      * slashes between spaces always begin a comment, so no string of a script may contain them.
      */
     static String readMinifiedScript(String name) {
-        return MINIFIED.computeIfAbsent(name, script -> readResource(script)
-                .replaceAll("(?ms)^ */\\*\\*.*?\\*/$", "")
-                .replaceAll(" // .*", "")
-                .replaceAll("(?m)^\\s+", ""));
+        return MINIFIED.computeIfAbsent(
+                name,
+                script -> readResource(script)
+                        .replaceAll("(?ms)^ */\\*\\*.*?\\*/$", "")
+                        .replaceAll(" // .*", "")
+                        .replaceAll("(?m)^\\s+", ""));
     }
 
     @Override

@@ -81,8 +81,9 @@ class ClusterFilesTest {
                 .isEqualTo("Never");
         Set<String> volumes = new HashSet<>();
         pod.get("volumes").forEach(volume -> volumes.add(volume.get("name").asText()));
-        container.get("volumeMounts").forEach(mount -> assertThat(volumes)
-                .contains(mount.get("name").asText()));
+        container
+                .get("volumeMounts")
+                .forEach(mount -> assertThat(volumes).contains(mount.get("name").asText()));
         CommandLine.ParseResult sweep =
                 parseSweep(container.at("/args/0").asText(), "$JOB_COMPLETION_INDEX", "19", "$SHARDS", "20");
         assertThat(sweep.commandSpec().name()).isEqualTo("sweep");

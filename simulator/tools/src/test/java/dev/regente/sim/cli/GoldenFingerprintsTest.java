@@ -9,11 +9,9 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-@Tag("jdk")
 class GoldenFingerprintsTest {
     private static final String REMEDY = """
             a run came out differently. If that is meant, write the golden fingerprints anew:

@@ -126,16 +126,15 @@ class ScenarioKeysIT extends CommandTest {
     void eachFalseExpectationFailsOrIsNamed(String command) throws IOException {
         for (String key : keys("expect")) {
             String level = key.matches("expect.(classic|tokens|leased)") ? key.substring("expect.".length()) : "tokens";
-            String value =
-                    switch (key) {
-                        case "expect.always" -> "[not up(2)]";
-                        case "expect.eventually" -> "{ not up(2): 100ms }";
-                        case "expect.leads-to" -> "[{ from: up(2), to: not up(2), within: 100ms }]";
-                        case "expect.sometimes" -> "[not up(2)]";
-                        case "expect.leader-at" -> "{ 500ms: 1 }";
-                        case "expect.holds-at" -> "{ 500ms: [not up(2)] }";
-                        default -> "{ always: [not up(2)] }";
-                    };
+            String value = switch (key) {
+                case "expect.always" -> "[not up(2)]";
+                case "expect.eventually" -> "{ not up(2): 100ms }";
+                case "expect.leads-to" -> "[{ from: up(2), to: not up(2), within: 100ms }]";
+                case "expect.sometimes" -> "[not up(2)]";
+                case "expect.leader-at" -> "{ 500ms: 1 }";
+                case "expect.holds-at" -> "{ 500ms: [not up(2)] }";
+                default -> "{ always: [not up(2)] }";
+            };
             if (command.equals("validate") && !key.matches("expect.(always|sometimes)")) {
                 continue; // each starts TLC; one kind ends a run, and the other is judged at its end like all others
             }

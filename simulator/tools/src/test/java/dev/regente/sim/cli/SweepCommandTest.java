@@ -272,8 +272,9 @@ class SweepCommandTest extends CommandTest {
                     .toList();
             assertThat(sim("summary", both.get(0), both.get(1))).isEqualTo(2);
             assertThat(sim("summary", folder.toString())).isEqualTo(2);
-            assertThat(err.toString().lines()).hasSize(2).allSatisfy(line -> assertThat(line)
-                    .contains("there are 2 sweeps", both.get(0), both.get(1)));
+            assertThat(err.toString().lines())
+                    .hasSize(2)
+                    .allSatisfy(line -> assertThat(line).contains("there are 2 sweeps", both.get(0), both.get(1)));
         }
     }
 

@@ -52,9 +52,11 @@ class ScenarioSchemaTest {
                 .as("docs/scenario.schema.json; to renew it: mvn -pl simulator/tools -am test"
                         + " -Dtest=ScenarioSchemaTest -Dregente.renew=true")
                 .isEqualTo(withoutMeanings(declared));
-        assertThat(declared.findValuesAsText("$ref")).isNotEmpty().allSatisfy(reference -> assertThat(
-                        declared.at(reference.substring(1)).isMissingNode())
-                .isFalse());
+        assertThat(declared.findValuesAsText("$ref"))
+                .isNotEmpty()
+                .allSatisfy(reference -> assertThat(
+                                declared.at(reference.substring(1)).isMissingNode())
+                        .isFalse());
     }
 
     /** Formats JSON; what fits on a line is not broken. */

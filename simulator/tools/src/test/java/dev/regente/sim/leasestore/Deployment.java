@@ -106,12 +106,11 @@ final class Deployment {
         boolean hasPriorities = draw.oneIn(3);
         for (int number = 1; number <= count; number++) {
             long ownLease = draw.coin() ? lease : otherLease;
-            long latency =
-                    switch (speed) {
-                        case FAST -> draw.between(MILLI, 10 * MILLI);
-                        case PER_NODE -> draw.between(0, quarter);
-                        default -> common;
-                    };
+            long latency = switch (speed) {
+                case FAST -> draw.between(MILLI, 10 * MILLI);
+                case PER_NODE -> draw.between(0, quarter);
+                default -> common;
+            };
             instances.add(new Instance(NodeId.of(number), ownLease, latency, hasPriorities ? draw.below(3) : 0));
         }
     }

@@ -248,13 +248,12 @@ final class StoreRun implements Program {
         long lease = isConnected() && !deployment.isLeased ? 0 : old.lease;
         // A poll counts from the answer to the read before it, which may have just missed the last renewal.
         long openRead = endsInCrash() && !readsAtOnce ? deployment.slowestAnswer : 0;
-        long wait =
-                switch (deployment.ending) {
-                    case KILL -> lease;
-                    case POWER_CUT -> lease + silence;
-                    // A release behind an open renewal takes two more requests.
-                    default -> 3 * deployment.slowestAnswer;
-                };
+        long wait = switch (deployment.ending) {
+            case KILL -> lease;
+            case POWER_CUT -> lease + silence;
+            // A release behind an open renewal takes two more requests.
+            default -> 3 * deployment.slowestAnswer;
+        };
         return withDrift(openRead + poll + wait + 3 * deployment.slowestAnswer + deployment.timeout / 4 + 20 * MILLI);
     }
 

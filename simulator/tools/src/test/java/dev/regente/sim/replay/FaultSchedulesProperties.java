@@ -51,8 +51,9 @@ class FaultSchedulesProperties {
     void drawnScenarioIsValidAndEndsWithoutFaults(
             @ForAll @IntRange(min = 1, max = 7) int nodes, @ForAll @Size(120) List<Integer> numbers) {
         Scenario scenario = drawScenario(nodes, numbers, 1);
-        Statistics.label("a fault").collect(scenario.faults().size() > 2).coverage(tries -> tries.check(true)
-                .percentage(share -> share >= 50));
+        Statistics.label("a fault")
+                .collect(scenario.faults().size() > 2)
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 50));
 
         assertThat(ScenarioYaml.read("drawn", ScenarioYaml.write(scenario))).isEqualTo(scenario);
         ScenarioRun.Outcome outcome = GeneratedRun.check(

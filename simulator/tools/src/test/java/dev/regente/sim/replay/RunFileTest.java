@@ -164,8 +164,9 @@ class RunFileTest {
     void shrunkRunDoesNotCountAFaultAfterItsViolation() {
         SystemUnderTest hasty = SystemUnderTest.named("hasty");
         SystemUnderTest needsAFault = mock(SystemUnderTest.class, delegatesTo(hasty));
-        doThrow(new ScenarioException("a fault is needed")).when(needsAFault).open(argThat(scenario -> scenario.faults()
-                .isEmpty()));
+        doThrow(new ScenarioException("a fault is needed"))
+                .when(needsAFault)
+                .open(argThat(scenario -> scenario.faults().isEmpty()));
         Scenario scenario = hasty(1).withFaults(List.of(new Fault.Heal(3_000_000_001L)));
 
         assertThatThrownBy(() -> GeneratedRun.check(needsAFault, scenario, List.of()))

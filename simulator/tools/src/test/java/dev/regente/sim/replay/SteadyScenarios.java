@@ -51,14 +51,12 @@ final class SteadyScenarios {
                 new Conditions.Storage(disk, true));
         long phase = ElectionSystem.agreementBoundNanos(slow) + timeout;
         List<NodeId> nodes = slow.cluster().ids();
-        List<Fault> faults =
-                switch (draw.choose(4)) {
-                    case 0 -> star(phase, nodes, draw);
-                    case 1 ->
-                        FaultSchedules.draw(
-                                nodes, new FaultSchedules.Limits(6, phase, false, false), Choices.seeded(seed));
-                    default -> List.of(new Fault.Crash(phase, Target.Then.LEADER, draw.choose(2) == 1, 0));
-                };
+        List<Fault> faults = switch (draw.choose(4)) {
+            case 0 -> star(phase, nodes, draw);
+            case 1 ->
+                FaultSchedules.draw(nodes, new FaultSchedules.Limits(6, phase, false, false), Choices.seeded(seed));
+            default -> List.of(new Fault.Crash(phase, Target.Then.LEADER, draw.choose(2) == 1, 0));
+        };
         return slow.withFaults(faults).until(2 * phase);
     }
 
@@ -99,8 +97,9 @@ final class SteadyScenarios {
     /** The same for another system. */
     static void check(SystemUnderTest system, Scenario scenario) {
         ScenarioRun.Outcome outcome = GeneratedRun.check(system, scenario);
-        assertThat(outcome.findings()).as(scenario.name()).noneMatch(finding -> finding.detail()
-                .contains("outside the assumptions"));
+        assertThat(outcome.findings())
+                .as(scenario.name())
+                .noneMatch(finding -> finding.detail().contains("outside the assumptions"));
         assertThat(outcome.report().get("electedAtMillis")).as(scenario.name()).isNotNull();
     }
 }

@@ -231,8 +231,9 @@ class TraceMergerTest {
     @ValueSource(longs = {0, 20_000, 3_600_000})
     void secondAttemptKeepsTheTimesOfTheFirst(long clockBehindMillis) throws Exception {
         List<List<TraceFile>> files = readRepeatedExercise();
-        files.get(2).forEach(trace -> trace.head()
-                .put("wallMillis", trace.head().path("wallMillis").asLong() - clockBehindMillis));
+        files.get(2)
+                .forEach(trace -> trace.head()
+                        .put("wallMillis", trace.head().path("wallMillis").asLong() - clockBehindMillis));
         assertThat(TraceMerger.mergeTraces(files).events())
                 .noneMatch(event -> event.at("/message/id").asLong() < 0)
                 .filteredOn(event -> event.path("kind").asText().equals("crashed"))
@@ -270,15 +271,14 @@ class TraceMergerTest {
     })
     void messageIsLostOnlyIfTheReceiversTraceWouldShowIt(String receiver, String fate) throws IOException {
         String connected = head(2, "b", 0) + event(0, 0, 2, labLink("up", 1));
-        String trace =
-                switch (receiver) {
-                    case "complete" -> connected + event(1, 900, 2, labLink("down", 1));
-                    case "gap" -> connected + "{\"lost\":1}\n" + event(2, 900, 2, labLink("down", 1));
-                    case "rotated" -> head(2, "b", 0) + event(7, 900, 2, labLink("down", 1));
-                    case "droppedAtEnd" -> connected + event(1, 501, 2, "\"kind\":\"timer\"") + "{\"lost\":1}\n";
-                    case "endsEarly" -> connected;
-                    default -> "";
-                };
+        String trace = switch (receiver) {
+            case "complete" -> connected + event(1, 900, 2, labLink("down", 1));
+            case "gap" -> connected + "{\"lost\":1}\n" + event(2, 900, 2, labLink("down", 1));
+            case "rotated" -> head(2, "b", 0) + event(7, 900, 2, labLink("down", 1));
+            case "droppedAtEnd" -> connected + event(1, 501, 2, "\"kind\":\"timer\"") + "{\"lost\":1}\n";
+            case "endsEarly" -> connected;
+            default -> "";
+        };
         TraceFile merged = merge(
                 head(1, "a", 0) + event(0, 0, 1, labLink("up", 2)) + event(1, 500, 1, sentMessage("X", 2)) + trace);
         assertThat(merged.events())

@@ -196,8 +196,14 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
 
     /** Saves or restores a list of numbers as a field of the state. */
     static List<Integer> saveOrRestoreNumbers(StateFields state, String name, Collection<Integer> numbers) {
-        return state.value(name, List.copyOf(numbers), all -> Value.seq(all, Value::of), saved -> ((Value.Seq) saved)
-                .items().stream().map(each -> (int) ((Value.Num) each).value()).toList());
+        return state.value(
+                name,
+                List.copyOf(numbers),
+                all -> Value.seq(all, Value::of),
+                saved -> ((Value.Seq) saved)
+                        .items().stream()
+                                .map(each -> (int) ((Value.Num) each).value())
+                                .toList());
     }
 
     @Override

@@ -54,17 +54,15 @@ public final class SalesHistory {
 
         /** Returns the state after the request, or null if the request's answer is impossible in this state. */
         SaleState apply(SaleCall call) {
-            boolean fits =
-                    switch (call.answer()) {
-                        case DONE -> call.request() == SaleCall.Request.RECORD ? !exists : exists && !voided;
-                        case REPEAT ->
-                            exists && (call.request() == SaleCall.Request.RECORD ? cents == call.cents() : voided);
-                        case OTHER_CONTENT -> exists && cents != call.cents();
-                        case STANDS -> exists && !voided && amountMatches(call);
-                        case VOIDED -> exists && voided && amountMatches(call);
-                        case ABSENT -> !exists;
-                        case SUM, NONE -> true;
-                    };
+            boolean fits = switch (call.answer()) {
+                case DONE -> call.request() == SaleCall.Request.RECORD ? !exists : exists && !voided;
+                case REPEAT -> exists && (call.request() == SaleCall.Request.RECORD ? cents == call.cents() : voided);
+                case OTHER_CONTENT -> exists && cents != call.cents();
+                case STANDS -> exists && !voided && amountMatches(call);
+                case VOIDED -> exists && voided && amountMatches(call);
+                case ABSENT -> !exists;
+                case SUM, NONE -> true;
+            };
             if (!fits) {
                 return null;
             }

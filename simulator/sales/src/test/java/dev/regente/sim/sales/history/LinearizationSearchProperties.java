@@ -48,8 +48,9 @@ class LinearizationSearchProperties {
                 .collect(exists && count >= 3)
                 .coverage(tries -> tries.check(true).percentage(share -> share >= 15));
 
-        Statistics.label("no order").collect(!exists).coverage(tries -> tries.check(true)
-                .percentage(share -> share >= 15));
+        Statistics.label("no order")
+                .collect(!exists)
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 15));
 
         assertThat(LinearizationSearch.findLinearization(calls, 0, 1_000_000).outcome())
                 .as("%s", calls)

@@ -51,15 +51,14 @@ final class KernelRunner {
     /** Returns the steps that an action may cause: one for each combination of the kernel's random choices. */
     List<Step> computeSteps(NodeState before, KernelAction action) {
         NodeId node = cluster.nodes().get(action.node());
-        NodeState withoutEvent =
-                switch (action.kind()) {
-                    case CRASH -> before.afterCrash((int) action.number(), cluster::keepsOnlyLatestRecord);
-                    case WIPE -> before.afterDiskLoss();
-                    case RETURN -> before.afterRestoreFromBackup((int) action.number());
-                    case DROP -> before;
-                    case TICK -> before.afterClockJump(action.number());
-                    default -> null;
-                };
+        NodeState withoutEvent = switch (action.kind()) {
+            case CRASH -> before.afterCrash((int) action.number(), cluster::keepsOnlyLatestRecord);
+            case WIPE -> before.afterDiskLoss();
+            case RETURN -> before.afterRestoreFromBackup((int) action.number());
+            case DROP -> before;
+            case TICK -> before.afterClockJump(action.number());
+            default -> null;
+        };
         if (withoutEvent != null) {
             return List.of(createStepWithoutEvent(node, action, before, withoutEvent));
         }
@@ -80,13 +79,12 @@ final class KernelRunner {
     }
 
     private Step executeEvent(NodeId node, NodeState before, KernelAction action) {
-        NodeState begun =
-                switch (action.kind()) {
-                    case RESTART -> before.afterStart(action.number());
-                    case DURABLE -> before.afterOldestWriteSynced(cluster::keepsOnlyLatestRecord);
-                    case LINK -> before.afterLinkChange((int) action.number(), action.connected());
-                    default -> before;
-                };
+        NodeState begun = switch (action.kind()) {
+            case RESTART -> before.afterStart(action.number());
+            case DURABLE -> before.afterOldestWriteSynced(cluster::keepsOnlyLatestRecord);
+            case LINK -> before.afterLinkChange((int) action.number(), action.connected());
+            default -> before;
+        };
         Event<Object> event = createEvent(node, before, action);
         host.prepareForEvent(begun);
         if (action.timer() != null) {

@@ -48,8 +48,11 @@ public final class ElectedListenerFailures {
 
     /** Creates the rule. {@code countFailure} counts in the metrics a failure that the election does not see. */
     public ElectedListenerFailures(Runnable stepDown, BooleanSupplier hasComponents, Runnable countFailure) {
-        this(stepDown, hasComponents, countFailure, time -> new CompletableFuture<>()
-                .completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS));
+        this(
+                stepDown,
+                hasComponents,
+                countFailure,
+                time -> new CompletableFuture<>().completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     ElectedListenerFailures(
