@@ -75,7 +75,7 @@
         <include>*.md</include>
         <include>docs/**</include>
         <include>election-lib/wire-format.md</include>
-        <include>examples/README.md</include>
+        <include>examples/README*.md</include>
         <include>examples/worker/*.md</include>
         <include>examples/worker/pom.xml</include>
         <include>examples/worker/src/**</include>

@@ -18,13 +18,12 @@ import org.junit.jupiter.api.TestFactory;
 /** The pages of the examples quote the current code, and have the same content in both languages. */
 class ExamplesDocsTest {
     private static final Path PAGES = Checkout.ROOT.resolve("docs/course");
-    private static final List<String> NAMES = List.of("atm", "mail", "clinic");
+    private static final List<String> NAMES = List.of("example-servers.md", "example-servers.pt-BR.md");
     private static final Pattern JAVA = Pattern.compile("(?ms)^```java\n(.*?)^```");
 
     @TestFactory
     Stream<DynamicTest> quotedLinesAreInTheSource() {
         return NAMES.stream()
-                .flatMap(name -> Stream.of(name + ".md", name + ".pt-BR.md"))
                 .map(page -> DynamicTest.dynamicTest(page, () -> {
                     List<String> sources = sources("/src/main/");
                     List<String> quotes = quotes(page);
@@ -41,26 +40,24 @@ class ExamplesDocsTest {
 
     @Test
     void bothLanguagesHaveSameQuotesAndNumberOfSections() throws IOException {
-        for (String name : NAMES) {
-            assertThat(quotes(name + ".pt-BR.md")).isEqualTo(quotes(name + ".md"));
-            for (String mark : List.of("## ", "    participant ", "5. ")) {
-                assertThat(countLines(name + ".pt-BR.md", mark))
-                        .as(mark + " in " + name)
-                        .isEqualTo(countLines(name + ".md", mark))
-                        .isPositive();
-            }
+        assertThat(quotes("example-servers.pt-BR.md")).isEqualTo(quotes("example-servers.md"));
+        for (String mark : List.of("## ", "    participant ", "5. ")) {
+            assertThat(countLines(PAGES.resolve("example-servers.pt-BR.md"), mark))
+                    .as(mark)
+                    .isEqualTo(countLines(PAGES.resolve("example-servers.md"), mark))
+                    .isPositive();
         }
     }
 
     @Test
     void bothLanguagesListTheSameNumberOfRequests() throws IOException {
-        assertThat(countLines("example-protocols.pt-BR.md", "| `["))
-                .isEqualTo(countLines("example-protocols.md", "| `["))
+        assertThat(countLines(Checkout.ROOT.resolve("examples/README.pt-BR.md"), "| `["))
+                .isEqualTo(countLines(Checkout.ROOT.resolve("examples/README.md"), "| `["))
                 .isPositive();
     }
 
-    private static long countLines(String page, String mark) throws IOException {
-        return Files.readAllLines(PAGES.resolve(page)).stream()
+    private static long countLines(Path page, String mark) throws IOException {
+        return Files.readAllLines(page).stream()
                 .filter(line -> line.startsWith(mark))
                 .count();
     }

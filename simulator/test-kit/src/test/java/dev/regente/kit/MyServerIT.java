@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** The example of docs/library/testing.md. */
+/** The example of docs/simulator/property-tests.md. */
 class MyServerIT {
     @Test
     void anotherNodeTakesOverWhenLeaderCannotSend() throws Exception {

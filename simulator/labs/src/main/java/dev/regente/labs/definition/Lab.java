@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 
 /**
  * A lab, that is, a programming assignment: the class that students write, and the tests with their points. A lab is
- * read from a {@code lab.yaml} file, whose keys are described in {@code docs/labs/own-lab.md}.
+ * read from a {@code lab.yaml} file, whose keys are described in {@code docs/labs/README.md}.
  *
  * <p>A test consists of simulated runs, each determined by a random seed. A scenario is a file that describes the
  * cluster and the faults of a run. Sales are the client requests in labs about a replicated log.
