@@ -47,7 +47,9 @@
     <jvm>${java.home}/bin/java</jvm>
     <!-- Error Prone takes longer than compiling and testing together, so only the profile "thorough" runs it. This option does nothing. -->
     <compiler.checks>-XDunchecked</compiler.checks>
-    <compiler.checks.all>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:StringConcatToTextBlock:OFF ${compiler.checks.idle}</compiler.checks.all>
+    <compiler.checks.all>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:StringConcatToTextBlock:OFF ${compiler.checks.style} ${compiler.checks.idle}</compiler.checks.all>
+    <!-- Matters of taste. A switch over types is also linked when it first runs, which would delay the first failover. -->
+    <compiler.checks.style>-Xep:IfChainToSwitch:OFF -Xep:RefactorSwitch:OFF -Xep:UnnamedVariable:OFF -Xep:ExposedPrivateType:OFF -Xep:BoxingComparator:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF</compiler.checks.style>
     <!-- For libraries and annotations that no code here uses: each would look at all of it, and they take a tenth of the time. -->
     <compiler.checks.idle>-Xep:ForOverride:OFF -Xep:Immutable:OFF -Xep:CompileTimeConstant:OFF -Xep:RestrictedApi:OFF -Xep:InlineMeInliner:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:JodaToSelf:OFF -Xep:JodaDateTimeConstants:OFF -Xep:TruthIncompatibleType:OFF -Xep:TruthAssertExpected:OFF -Xep:ParameterName:OFF -Xep:DirectInvocationOnMock:OFF -Xep:IncompatibleArgumentType:OFF -Xep:FutureTransformAsync:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:LiteProtoToString:OFF -Xep:LenientFormatStringValidation:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RxReturnValueIgnored:OFF -Xep:FloggerArgumentToString:OFF -Xep:JodaPlusMinusLong:OFF -Xep:CheckNotNullMultipleTimes:OFF</compiler.checks.idle>
     <!-- true: searches and sweeps of minutes or hours take part in the tests. -->
@@ -416,6 +418,12 @@
         <artifactId>test-support</artifactId>
         <version>${project.version}</version>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <!-- Selenium needs a newer one than AssertJ and Mockito bring. -->
+        <groupId>net.bytebuddy</groupId>
+        <artifactId>byte-buddy</artifactId>
+        <version>1.18.17</version>
       </dependency>
       <dependency>
         <!-- TLC 2.18 -->

@@ -69,6 +69,7 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // NONE is a marker
     void start(long identity) {
         started = true;
         super.start(node.store == LeaseStoreLink.NONE ? identity : drawHolderIdentity(identity));

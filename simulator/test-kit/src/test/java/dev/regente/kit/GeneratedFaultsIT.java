@@ -135,6 +135,7 @@ class GeneratedFaultsIT {
     }
 
     /** All pairs of nodes of different groups, in both directions. */
+    @SuppressWarnings("ReferenceEquality") // two different nodes
     private static List<int[]> pairsBetween(List<List<NodeId>> groups) {
         List<int[]> pairs = new ArrayList<>();
         for (List<NodeId> one : groups) {

@@ -40,6 +40,7 @@ public final class JdbcCall {
         return (Connection) wrap(Connection.class, connection, connection, "", interceptor);
     }
 
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     private static Object wrap(
             Class<?> type, Object target, Connection connection, String prepared, Interceptor interceptor) {
         return Proxy.newProxyInstance(

@@ -32,6 +32,7 @@ public final class FakeJdbcGuard extends JdbcGuard {
         connection = forWork;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     private static Connection createUnusableConnection() {
         return (Connection) Proxy.newProxyInstance(
                 FakeJdbcGuard.class.getClassLoader(),

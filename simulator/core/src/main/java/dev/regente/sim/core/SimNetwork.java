@@ -62,6 +62,7 @@ final class SimNetwork {
         return a.up && b.up && (detector.oracle() || areConnected(a, b));
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object has a known hash
     void send(SimNode from, SimKernelHost<?> part, NodeId to, Object message) {
         SimNode target = simulation.nodes.find(to);
         if (target == null || (target == from && from.runsUnderOwnId())) {

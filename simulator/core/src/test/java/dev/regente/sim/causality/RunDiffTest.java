@@ -33,6 +33,7 @@ class RunDiffTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // the same message, not an equal one
     void everyEventRefersToItsCause() {
         CausalGraph causes = new CausalGraph(notice -> false);
         List<String> wrong = new ArrayList<>();

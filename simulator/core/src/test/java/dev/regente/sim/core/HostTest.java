@@ -90,6 +90,7 @@ class HostTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // the same host
     void hostCannotBeUsedOutsideItsHandler() {
         List<Host<String>> kept = new ArrayList<>();
         Simulation run = run((event, host) -> {
