@@ -10,8 +10,8 @@ const SEARCHES = [
   ['exactly once', 'docs/library/spring-jobs.html', 1],
   ['transactional', 'docs/library/spring-jobs.html', 1],
   ['bully', 'docs/concepts/', 1],
-  ['outage', 'docs/library/production.html', 1],
-  ['graceful shutdown', 'docs/library/lifecycle.html', 1],
+  ['outage', 'docs/library/operations.html', 1],
+  ['graceful shutdown', 'docs/library/embedding-guide.html', 1],
   ['lock table', 'docs/library/database.html', 1],
   ['split brain', 'docs/library/troubleshooting.html', 3],
   ['failover', 'docs/concepts/', 3],
@@ -41,7 +41,7 @@ async function open(options) {
 
 for (const [colorScheme, width] of [['light', 1280], ['dark', 1280], ['light', 375], ['dark', 375]]) {
   const page = await open({colorScheme, viewport: {width, height: 800}});
-  for (const [name, ready] of [['index', '.VPHero img'], ['overview', '.vp-doc img'], ['docs/concepts/index', '.diagram svg'], ['docs/library/production', '.vp-doc table']]) {
+  for (const [name, ready] of [['index', '.VPHero img'], ['overview', '.vp-doc img'], ['docs/concepts/index', '.diagram svg'], ['docs/library/operations', '.vp-doc table']]) {
     await page.goto(`${site}${name}.html`);
     await page.waitForSelector(ready);
     assert.equal(await page.evaluate('document.documentElement.scrollWidth'), width, `${name} is wider than the window`);

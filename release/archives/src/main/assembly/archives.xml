@@ -83,6 +83,7 @@
         <include>examples/spring-boot/src/**</include>
         <include>simulator/tools/src/main/resources/dev/regente/sim/scenarios/*.yaml</include>
         <!-- sources that the pages link to -->
+        <include>cli/src/test/java/dev/regente/cli/outbox/OutboxRelay.java</include>
         <include>election-lib/src/main/java/dev/regente/election/nomination/*.java</include>
         <include>election-lib/src/main/java/dev/regente/election/net/*.java</include>
         <include>election-lib/src/main/java/dev/regente/election/protocol/Rule.java</include>

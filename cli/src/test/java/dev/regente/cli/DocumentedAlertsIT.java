@@ -73,7 +73,7 @@ class DocumentedAlertsIT {
             metrics = readMetrics(http);
         }
 
-        List<String> alerts = Files.readAllLines(Checkout.ROOT.resolve("docs/library/observability.md")).stream()
+        List<String> alerts = Files.readAllLines(Checkout.ROOT.resolve("docs/library/operations.md")).stream()
                 .filter(line -> line.startsWith("|") && line.contains("regente_"))
                 .toList();
         assertThat(alerts).hasSizeGreaterThanOrEqualTo(10);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.regente.examples.kit.demo.LocalCluster;
 import dev.regente.kit.FreePorts;
+import dev.regente.support.Postgres;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -17,6 +18,10 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +33,13 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The example of the embedding guide: the guide shows the project unchanged, and the project works. */
+/** The first programs of the manual and the project {@code examples/worker} work, in real processes. */
 class EmbeddingExampleIT {
     private static final Path EXAMPLE = Checkout.ROOT.resolve("examples/worker");
     private static final Path SOURCE = EXAMPLE.resolve("src/main/java/Worker.java");
@@ -52,11 +59,8 @@ class EmbeddingExampleIT {
     }
 
     @Test
-    void guideShowsProjectUnchanged() throws IOException {
-        String guide = Files.readString(Checkout.ROOT.resolve("docs/start/first-program.md"));
+    void workerFitsOneScreen() throws IOException {
         assertThat(Files.readAllLines(SOURCE)).hasSizeLessThanOrEqualTo(40);
-        assertThat(guide).contains("```java\n" + Files.readString(SOURCE) + "```");
-        assertThat(guide).contains("```xml\n" + Files.readString(EXAMPLE.resolve("pom.xml")) + "```");
     }
 
     @Test
@@ -111,10 +115,7 @@ class EmbeddingExampleIT {
             """)
     void firstProgramOfAPageLeads(String page, String line) throws Exception {
         String peers = FreePorts.peers(1);
-        String program = Files.readString(Checkout.ROOT.resolve(page))
-                .split("```java\n", 2)[1]
-                .split("```", 2)[0]
-                .replaceFirst("1=127[^\"]*", peers);
+        String program = firstBlock(page, "java").replaceFirst("1=127[^\"]*", peers);
         Files.writeString(directory.resolve("Program.java"), program);
         String classPath = System.getProperty("java.class.path");
         if (program.contains("cluster.key")) {
@@ -125,6 +126,49 @@ class EmbeddingExampleIT {
         Path output = directory.resolve("out1");
         await(() -> Files.readString(output).contains(line) || !processes.get(1).isAlive());
         assertThat(output).content().contains(line);
+    }
+
+    /** Runs the worker of the page twice, and kills the one that writes. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void workerOnADatabaseFailsOver() throws Exception {
+        String page = "docs/library/database.md";
+        String onLoopback = firstBlock(page, "java").replace(".build()", ".bind(\"127.0.0.1:0\").build()");
+        Files.writeString(directory.resolve("Ticker.java"), onLoopback);
+        try (Postgres postgres = Postgres.start();
+                Connection connection = DriverManager.getConnection(postgres.url());
+                Statement sql = connection.createStatement()) {
+            sql.execute(firstBlock(page, "sql"));
+            for (int id = 1; id <= 2; id++) {
+                start(id, System.getProperty("java.class.path"), "Ticker.java", postgres.url());
+            }
+            await(() -> hasWritten(1) || hasWritten(2));
+            int first = hasWritten(1) ? 1 : 2;
+            processes.remove(first).destroyForcibly().waitFor();
+            await(() -> hasWritten(3 - first));
+
+            List<Long> tokens = new ArrayList<>();
+            try (ResultSet rows = sql.executeQuery("SELECT token FROM tick ORDER BY id")) {
+                while (rows.next()) {
+                    tokens.add(rows.getLong(1));
+                }
+            }
+            assertThat(tokens).isSorted();
+            assertThat(tokens.getLast()).isGreaterThan(tokens.getFirst());
+        }
+    }
+
+    private boolean hasWritten(int id) throws IOException {
+        String output = Files.readString(directory.resolve("out" + id));
+        boolean hasWritten = output.contains("wrote with token");
+        assertThat(hasWritten || processes.get(id).isAlive()).as(output).isTrue();
+        return hasWritten;
+    }
+
+    private static String firstBlock(String page, String language) throws IOException {
+        return Files.readString(Checkout.ROOT.resolve(page))
+                .split("```" + language + "\n", 2)[1]
+                .split("```", 2)[0];
     }
 
     /** Asks all nodes for numbers while the leader is killed. */

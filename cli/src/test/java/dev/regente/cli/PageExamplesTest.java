@@ -40,6 +40,7 @@ class PageExamplesTest {
     private static final Map<String, String> RUN_FROM_PAGE = Map.of(
             "README.md", "EmbeddingExampleIT",
             "README.pt-BR.md", "EmbeddingExampleIT",
+            "docs/library/database.md", "EmbeddingExampleIT",
             "docs/library/embedding-guide.md", "EmbeddingExampleIT",
             "docs/simulator/own-kernel.md", "OwnKernelPageTest");
 

@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Thread-safe. Callbacks run one at a time on a thread of their own, in the order of the events. That order also holds
  * across {@link #stop} and {@link #start}. A slow callback delays the next ones, but never the election. An exception that a
- * callback throws is logged. {@code docs/library/lifecycle.md} describes the whole contract.
+ * callback throws is logged. {@code docs/library/embedding-guide.md} describes the whole contract.
  */
 public final class Election implements LeaderElection, AutoCloseable {
     private final Node node;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Holds nodes to {@code docs/library/lifecycle.md} while several threads, and the callbacks themselves, start, stop, close and transfer
+ * Holds nodes to {@code docs/library/embedding-guide.md} while several threads, and the callbacks themselves, start, stop, close and transfer
  * at random. The seed fixes what each thread does; the system chooses how they interleave.
  */
 class LifecycleStressIT {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The relay of {@code database.md} in three processes, under a backlog in a PostgreSQL with default settings. */
+/** The relay that {@code database.md} links to, in three processes, under a backlog in a PostgreSQL with default settings. */
 @DisabledOnOs(OS.WINDOWS)
 class OutboxRelayIT {
     private static final int BACKLOG = 100_000;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * send it a copy, so its own database and log are all that it has besides backups and observers. All methods block.
  */
 final class OnlyServerRecovery {
-    private static final String MANUAL = "\"Damaged files\" in docs/sales/details.md";
+    private static final String MANUAL = "\"Damaged files\" in docs/sales/operations.md";
 
     private final Path data;
     private final ElectionConfig config;

@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Compares the table of properties in {@code docs/library/spring-operations.md} with the metadata, which the compiler writes for editors. */
+/** Compares the table of properties in {@code docs/library/spring-boot.md} with the metadata, which the compiler writes for editors. */
 class PropertiesPageTest {
     private static final Path PAGE =
-            Path.of(System.getProperty("regente.home", "../.."), "docs/library/spring-operations.md");
+            Path.of(System.getProperty("regente.home", "../.."), "docs/library/spring-boot.md");
     private static final String END = "<!-- end of the generated part -->";
 
     private static String table() throws Exception {
@@ -53,7 +53,7 @@ class PropertiesPageTest {
             page = right;
         }
         assertThat(page)
-                .as("the comment in docs/library/spring-operations.md has the command that updates it")
+                .as("the comment in docs/library/spring-boot.md has the command that updates it")
                 .isEqualTo(right);
     }
 }

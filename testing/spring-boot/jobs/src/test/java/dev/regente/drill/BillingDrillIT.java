@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
 
-/** A billing job in real processes on PostgreSQL, through kills, pauses and rolling deployments: see docs/benchmarks/jobs.md. */
+/** A billing job in real processes on PostgreSQL, through kills, pauses and rolling deployments: see docs/benchmarks/README.md. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the faults are signals")
 class BillingDrillIT {
     private static final long SEED = Long.getLong("drill.seed", 1);

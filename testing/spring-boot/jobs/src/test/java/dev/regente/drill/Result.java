@@ -14,7 +14,7 @@ record Result(Tool tool, Tally tally, Traffic traffic, List<Hit> hits) {
     /** A fault that began while the transaction of a run was open, and how that transaction ended. */
     record Hit(Fault.Kind kind, boolean wasCommitted) {}
 
-    /** Returns the table of docs/benchmarks/jobs.md, with a column for each result. */
+    /** Returns the table of docs/benchmarks/README.md, with a column for each result. */
     static String markdown(List<Result> results) {
         StringBuilder table = new StringBuilder()
                 .append(row("", results, it -> it.tool.title))

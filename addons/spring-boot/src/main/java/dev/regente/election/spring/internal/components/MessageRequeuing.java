@@ -56,7 +56,7 @@ final class MessageRequeuing {
             LOG.warn(
                     "the listener '{}' has a set-up that Regente does not test: {}. There is no promise that it stops in time,"
                             + " restarts after an error, or keeps a message that a fence refuses. The tested set-ups are in"
-                            + " docs/library/spring-components.md",
+                            + " docs/library/spring-boot.md",
                     id,
                     String.join("; ", untested));
         }

@@ -12,7 +12,7 @@ import org.springframework.scheduling.annotation.Async;
 
 /**
  * Compares a listener with the set-ups that are tested against a real broker, which {@code
- * docs/library/spring-components.md} lists. Add one here only together with its test.
+ * docs/library/spring-boot.md} lists. Add one here only together with its test.
  */
 final class TestedSetUps {
     private static final String NONE = "none";
