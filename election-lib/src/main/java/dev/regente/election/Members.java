@@ -169,7 +169,8 @@ public final class Members {
 
     /**
      * Adds a node with a new number. The node is an observer until it is connected, and then becomes a voter. Blocks
-     * until a majority has stored the change.
+     * until a majority has stored the change. Once the members have ever changed, a new observer must be added in this
+     * way too.
      *
      * @param address such as {@code 10.0.0.4:7101}. With {@code /observer} or {@code /witness} after it, as in {@link
      *     ElectionBuilder#peers(String)}, the node gets that role
@@ -185,7 +186,8 @@ public final class Members {
 
     /**
      * Removes a node. If it is the leader, it transfers leadership first. Blocks until a majority has stored the
-     * change. The removal of the leader is refused once every follower has failed to win after a transfer.
+     * change. The removal of the leader is refused once every follower has failed to win after a transfer. A
+     * follower that still lags behind after 3 s gets the transfer all the same, at most twice.
      */
     public void remove(int id, Consumer<String> progress) throws RefusedException, InterruptedException {
         throwIfRefused(client.change(new MemberRequest.Remove(NodeId.of(id), force), progress));

@@ -413,6 +413,24 @@ public final class ScheduledJob {
      *
      * <p>While the election is being closed or stopped, no run begins, and the election waits for one that has begun.
      *
+     * <p>If the job's row is deleted, the leader notices that when the next slot is due. It writes the row again as it
+     * last saw it, so it repeats no run that it has seen committed. These runs can still be repeated, also by an
+     * exactly-once job:
+     *
+     * <ul>
+     *   <li>Runs that the new leader has not seen, if the leader changes before the row is back. A follower reads the
+     *       row about 10 s after each slot, so these are usually the runs of the last 15 s before the deletion.
+     *   <li>Slots that such an unseen run has skipped, if a leader's clock is later behind the last run.
+     *   <li>A run whose commit got no answer just before the deletion.
+     *   <li>Runs after an older row that was put back, as by a restore. A row that exists is always believed, because
+     *       a restore also loses the writes of those runs.
+     * </ul>
+     *
+     * <p>A process that has never seen the row takes the job for new. A new leader that has seen it, but has not called
+     * this method in the last 15 s, goes back at most 15 s, and warns of older slots that it loses. Deleting the row
+     * {@code JOB/running} lets two runs overlap. Emptying the whole table also loses the time at which a changed
+     * schedule was deployed, so the next leader may catch up slots of the new schedule from before that time.
+     *
      * @return the number of slots that ran
      */
     public int runDue(LeaderElection election) {

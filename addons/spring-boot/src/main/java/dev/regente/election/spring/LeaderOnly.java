@@ -73,6 +73,17 @@ import java.lang.annotation.Target;
  *   <li>After a refresh of a {@code @RefreshScope} component, the leader stops the old object and starts the new one.
  *       Spring calls the old object's destroy methods first, so its {@code stop()} must work after them.
  *   <li>A component of the scope {@code prototype} is refused.
+ *   <li>{@code context.start()} makes Spring start all listeners, also on a follower. Regente stops them again within
+ *       about 100 ms, and warns.
+ *   <li>Regente sets a Kafka container's {@code stopImmediate}, so a leader that stops finishes the current record and
+ *       leaves the rest of its poll to the next. A dead-letter handler that {@code autoStartDltHandler} has switched
+ *       off stays off.
+ *   <li>Regente lifts a RabbitMQ container's {@code shutdownTimeout}, so that only {@code regente.stop-timeout} counts.
+ *       While a fence refuses the handler, it holds the message and tries it again every few seconds, until the
+ *       container stops or the broker's {@code consumer_timeout} is over.
+ *   <li>After a fence's refusal a JMS consumer pauses for 5 s, and twice as long after each further one.
+ *   <li>A fence's refusal bypasses the listener's {@code errorHandler} and your retries. If the handler catches it,
+ *       Regente only logs a possible loss.
  * </ul>
  */
 @Target({ElementType.METHOD, ElementType.TYPE, ElementType.ANNOTATION_TYPE})
@@ -98,6 +109,12 @@ public @interface LeaderOnly {
      * <p>The application's {@code LeaderElection} bean does not tell who leads a group, so take the job's fencing token
      * from {@link CurrentToken}. If there is neither a database nor Kubernetes, or if the application supplies its own
      * election bean, the application's leader runs all groups.
+     *
+     * <p>Instances even out the number of groups that they lead, and all work without a group counts as one. A group
+     * moves between two runs, within about four leases; with a {@code SlotStore} of your own, only if that overrides
+     * {@code keepsRunsApart()}. A witness takes only a group that has had no leader for three leases, and an observer is
+     * a candidate like any voter. After a graceful shutdown a group has a new leader within a third of a lease, and
+     * after a crash one lease later. Groups elect at the level {@code leased}, without a port.
      */
     String group() default "";
 
