@@ -158,7 +158,7 @@ final class Peers {
     boolean isCountable(NodeId id) {
         return id.equals(node.self())
                 || (node.roster().votes(id)
-                        && findIdentity(id) != null
+                        && voter.termRecord().disk().peers().has(id)
                         && !forgetful.contains(id)
                         && outbox.isDurable(identityWriteTickets.getOrDefault(id, 0L)));
     }

@@ -3,6 +3,8 @@ package dev.regente.election.kernel;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,8 @@ import java.util.function.BiConsumer;
 
 /** The fields of a {@link Value.Rec}, sorted by name: a small immutable map that is cheap to create, copy and read. */
 final class SortedFields extends AbstractMap<String, Value> {
+    static final SortedFields EMPTY = new SortedFields(new String[0], new Value[0]);
+
     private final String[] names;
     private final Value[] values;
 
@@ -26,9 +30,17 @@ final class SortedFields extends AbstractMap<String, Value> {
         if (fields instanceof SortedFields sorted) {
             return sorted;
         }
-        Map<String, Value> sorted = new TreeMap<>(fields);
-        return new SortedFields(
-                sorted.keySet().toArray(new String[0]), sorted.values().toArray(new Value[0]));
+        Map<String, Value> sorted = fields instanceof TreeMap<String, Value> tree && tree.comparator() == null
+                ? tree
+                : new TreeMap<>(fields);
+        String[] names = new String[sorted.size()];
+        Value[] values = new Value[names.length];
+        int at = 0;
+        for (Entry<String, Value> field : sorted.entrySet()) {
+            names[at] = field.getKey();
+            values[at++] = field.getValue();
+        }
+        return new SortedFields(names, values);
     }
 
     /** Creates a map from names and their values. If a name occurs twice, its last value counts. */
@@ -80,6 +92,11 @@ final class SortedFields extends AbstractMap<String, Value> {
     @Override
     public boolean containsKey(Object name) {
         return Arrays.binarySearch(names, name) >= 0;
+    }
+
+    @Override
+    public Collection<Value> values() {
+        return Collections.unmodifiableList(Arrays.asList(values));
     }
 
     @Override

@@ -204,7 +204,7 @@ public sealed interface Value {
 
     /** Creates an empty record of the kind {@code name}, to be filled by {@code with}. */
     static Rec rec(String name) {
-        return new Rec(name, Map.of());
+        return new Rec(name, SortedFields.EMPTY);
     }
 
     /** Returns a sequence of the numbers of these nodes, in their order. */

@@ -1,6 +1,7 @@
 package dev.regente.election.protocol;
 
 import dev.regente.election.kernel.Value;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,6 +35,21 @@ public final class StateFlattener {
         return flat.lines;
     }
 
+    /** Returns the number of values in a state, including its records and sequences. It never has more lines. */
+    public static int countValues(Value state) {
+        int count = 1;
+        if (state instanceof Value.Rec rec) {
+            for (Value field : rec.fields().values()) {
+                count += countValues(field);
+            }
+        } else if (state instanceof Value.Seq seq) {
+            for (Value item : seq.items()) {
+                count += countValues(item);
+            }
+        }
+        return count;
+    }
+
     /**
      * Returns the changes between two flattened states: each changed path with its new text, or with null if the path
      * was removed.
@@ -58,18 +74,48 @@ public final class StateFlattener {
      * converted to text.
      */
     public static Map<String, String> diff(Value before, Value after) {
-        if (!(before instanceof Value.Rec old)
-                || !(after instanceof Value.Rec now)
-                || !old.fields().keySet().equals(now.fields().keySet())) {
-            return diff(flatten(before), flatten(after));
-        }
         Map<String, String> change = new TreeMap<>();
-        now.fields().forEach((name, part) -> {
-            if (!part.equals(old.get(name))) {
-                change.putAll(diff(flatten(name, old.get(name)), flatten(name, part)));
-            }
-        });
+        addChanges("", before, after, change);
         return change;
+    }
+
+    /** Descends as far as both values have the same shape, and flattens only what differs there. */
+    private static void addChanges(String path, Value before, Value after, Map<String, String> change) {
+        if (before instanceof Value.Rec old
+                && after instanceof Value.Rec now
+                && !now.fields().isEmpty()
+                && old.fields().keySet().equals(now.fields().keySet())) {
+            Iterator<Value> olds = old.fields().values().iterator(); // both are sorted by name
+            now.fields().forEach((name, field) -> {
+                Value was = olds.next();
+                if (field.equals(was)) {
+                    return;
+                }
+                if (path.isEmpty() && Math.max(countValues(was), countValues(field)) > MAX_LINES) {
+                    // Where a long part is cut off depends on its equal lines too.
+                    change.putAll(diff(flatten(name, was), flatten(name, field)));
+                } else {
+                    addChanges(childPath(path, name), was, field, change);
+                }
+            });
+        } else if (!path.isEmpty()
+                && before instanceof Value.Seq old
+                && after instanceof Value.Seq now
+                && old.items().size() == now.items().size()
+                && !fitsOnOneLine(old.items())
+                && !fitsOnOneLine(now.items())) {
+            for (int i = 0; i < now.items().size(); i++) {
+                if (!now.items().get(i).equals(old.items().get(i))) {
+                    addChanges(
+                            path + "[" + i + "]",
+                            old.items().get(i),
+                            now.items().get(i),
+                            change);
+                }
+            }
+        } else {
+            change.putAll(diff(flatten(path, before), flatten(path, after)));
+        }
     }
 
     private static String childPath(String path, String name) {

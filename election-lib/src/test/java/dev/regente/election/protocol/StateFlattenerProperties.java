@@ -3,6 +3,7 @@ package dev.regente.election.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Value;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,18 @@ class StateFlattenerProperties {
                 .containsEntry("many[0].number", "1")
                 .containsEntry("…", "more than " + StateFlattener.MAX_LINES + " lines")
                 .doesNotContainKey("z");
+    }
+
+    @Example
+    void changeBeyondTheLastLineIsNotShown() {
+        Value item = Value.rec("item").with("number", 1);
+        List<Value> items = new ArrayList<>(Collections.nCopies(StateFlattener.MAX_LINES + 50, item));
+        Value before = Value.rec("node").with("many", new Value.Seq(items));
+        items.set(3, Value.rec("item").with("number", 2));
+        items.set(StateFlattener.MAX_LINES + 3, Value.rec("item").with("number", 2));
+
+        assertThat(StateFlattener.diff(before, Value.rec("node").with("many", new Value.Seq(items))))
+                .isEqualTo(Map.of("many[3].number", "2"));
     }
 
     @Provide

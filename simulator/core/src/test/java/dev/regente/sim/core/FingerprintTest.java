@@ -8,6 +8,8 @@ import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +82,55 @@ class FingerprintTest {
         assertThat(run("m", 1, 2)).isNotEqualTo(one);
         assertThat(run("d", 1, 2)).isNotEqualTo(run("d", 1, 1));
         assertThat(run("s", 1, 2)).isNotEqualTo(run("s", 1, 1));
+    }
+
+    /** Has a large state, of which no event shows anything. */
+    private record Silent(long secret, List<NodeId> saved, NodeId self) implements Kernel<Toys.Ping> {
+        @Override
+        public void on(Event<Toys.Ping> event, Host<Toys.Ping> host) {
+            if (event instanceof Event.Started || event instanceof Event.Received) {
+                host.send(NodeId.of(self.number() % 8 + 1), new Toys.Ping(0));
+            }
+        }
+
+        @Override
+        public Value save() {
+            saved.add(self);
+            return Value.seq(Collections.nCopies(5_000, secret), Value::of);
+        }
+
+        @Override
+        public void restore(Value state) {}
+    }
+
+    private static Fingerprint runSilentNodes(int differing, List<NodeId> saved) {
+        Program program = new Program() {
+            @Override
+            public List<Part<?>> parts(NodeId node) {
+                return List.of(new Part<>("silent", new Silent(node.number() == differing ? 1 : 0, saved, node)));
+            }
+
+            @Override
+            public List<NodeId> connections(NodeId node, List<NodeId> all) {
+                return List.of();
+            }
+        };
+        Simulation simulation = new Simulation(Conditions.calm(8), program, Choices.seeded(1));
+        while (simulation.events() < 8 * 1024) {
+            simulation.step(Long.MAX_VALUE);
+        }
+        return simulation.fingerprint();
+    }
+
+    @Test
+    void largeStatesAreHashedInTurnAndEachShowsADivergence() {
+        List<NodeId> saved = new ArrayList<>();
+        Fingerprint usual = runSilentNodes(0, saved);
+
+        assertThat(saved).hasSize(8).doesNotHaveDuplicates();
+        for (int node = 1; node <= 8; node++) {
+            assertThat(runSilentNodes(node, saved)).as("node " + node).isNotEqualTo(usual);
+        }
     }
 
     @Test
