@@ -297,11 +297,13 @@ public final class SalesFile {
             FileFormat sample = new SalesFileScanner<RuntimeException>(
                             file, options, catalog, format, List.of(), null, row -> {})
                     .scan(file.headerLine() + SAMPLE_LINES);
+            // The number cells of a workbook never show a separator, and a wrong guess costs a second pass.
+            boolean mayShowLater = sample.decimals() == AmountParser.Decimals.UNKNOWN && !file.isWorkbook();
             return new FileFormat(
                     sample.order(),
                     sample.hasDates(),
                     format.carriesDatesDown(),
-                    sample.decimals() == AmountParser.Decimals.UNKNOWN ? format.decimals() : sample.decimals(),
+                    mayShowLater ? format.decimals() : sample.decimals(),
                     sample.fields(),
                     sample.typesArePayments(),
                     format.repeatedTables(),

@@ -10,9 +10,13 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 
-/** The content of a local or uploaded file. It can be opened repeatedly, because an import reads it several times. */
+/**
+ * The content of a local or uploaded file. It can be opened repeatedly, because an import reads it several times. Not
+ * thread-safe.
+ */
 public abstract class FileContent {
     private final FileReadLimits limits;
+    private SheetTable.CheckedWorkbook workbook;
 
     private FileContent(FileReadLimits limits) {
         this.limits = limits;
@@ -73,6 +77,14 @@ public abstract class FileContent {
      * because the Excel library allocates as much memory as the workbook declares.
      */
     abstract ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException;
+
+    /** Returns the content as a workbook. It is checked only once, because that reads the whole sheet. */
+    SheetTable.CheckedWorkbook checkedWorkbook() throws IOException {
+        if (workbook == null) {
+            workbook = new SheetTable.CheckedWorkbook(this);
+        }
+        return workbook;
+    }
 
     public FileReadLimits limits() {
         return limits;

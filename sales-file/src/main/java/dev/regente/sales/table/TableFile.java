@@ -36,7 +36,6 @@ public final class TableFile {
     private ImportAnswers answers;
     private final Set<SaleField> requiredFields;
     private Charset charset;
-    private SheetTable.CheckedWorkbook book;
     private String sheet;
     private List<String> sheets = List.of();
     private char separator = ';';
@@ -125,8 +124,7 @@ public final class TableFile {
     }
 
     private void chooseSheet(String name) throws IOException {
-        book = new SheetTable.CheckedWorkbook(content);
-        sheets = book.readSheetNames();
+        sheets = content.checkedWorkbook().readSheetNames();
         if (sheets.isEmpty()) {
             throw new UnusableFileException("file-empty");
         }
@@ -385,7 +383,7 @@ public final class TableFile {
     /** Opens the whole table, including all lines above the headings. */
     public Table open() throws IOException {
         return sheet != null
-                ? book.openSheet(sheet)
+                ? content.checkedWorkbook().openSheet(sheet)
                 : new TextTable(
                         new InputStreamReader(content.open(), charset),
                         content.limits(),

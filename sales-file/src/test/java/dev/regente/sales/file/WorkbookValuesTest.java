@@ -2,10 +2,17 @@ package dev.regente.sales.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sales.file.model.CatalogEntry;
+import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.model.StoreAndSellerCatalog;
+import dev.regente.sales.table.FileContent;
+import dev.regente.sales.table.FileReadLimits;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,6 +47,24 @@ class WorkbookValuesTest {
                 text.replaceFirst("=(.*):(.*)", "<c><f>$1</f><v>$2</v></c>").replace("<v></v>", "");
             default -> ImportedSales.cell(text);
         };
+    }
+
+    @Test
+    void workbookOfNumberCellsIsCheckedInOnePass() throws IOException {
+        FileContent content =
+                FileContent.of(workbook("Product;Amount/a;#10.5/b;#12.25", false), FileReadLimits.forLocalFile());
+        SalesFile file = SalesFile.open(
+                content,
+                new ImportOptions(null, null, null, "martins-1", null),
+                StoreAndSellerCatalog.of(List.of(new CatalogEntry("martins-1", "Martins")), List.of()));
+        AtomicInteger passes = new AtomicInteger();
+
+        file.<SaleVisitor<RuntimeException>>checkAndDetectFormat(() -> {
+            passes.incrementAndGet();
+            return row -> {};
+        });
+
+        assertThat(passes).hasValue(1);
     }
 
     @ParameterizedTest

@@ -72,7 +72,10 @@ public final class FormatDetector {
             hasBlankDates = true;
             return;
         }
-        hasRepeatedDates |= day.equals(last);
+        if (day.equals(last)) {
+            hasRepeatedDates = true;
+            return;
+        }
         last = day;
         if (read.isPresent()) {
             ParsedDate days = read.get();

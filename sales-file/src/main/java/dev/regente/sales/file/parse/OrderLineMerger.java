@@ -158,10 +158,12 @@ public final class OrderLineMerger {
 
     /** Returns the first order number column in which a line has a value, or -1. */
     private int findNumberColumn(Table.Line line) {
-        return numberColumns.stream()
-                .filter(index -> !ColumnMapping.cellAt(line.cells(), index).isEmpty())
-                .findFirst()
-                .orElse(-1);
+        for (int index : numberColumns) {
+            if (!ColumnMapping.cellAt(line.cells(), index).isEmpty()) {
+                return index;
+            }
+        }
+        return -1;
     }
 
     /**
