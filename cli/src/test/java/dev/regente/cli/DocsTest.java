@@ -58,7 +58,7 @@ class DocsTest {
                         .filter(name -> !name.matches("\\.\\./.*|[^/]*|labs/.*/.*|internals/adr/\\d.*")))
                 .isNotEmpty()
                 .allSatisfy(name -> {
-                    boolean isDesign = name.matches("internals/(?!README).*|spec/.*|traces/.*");
+                    boolean isDesign = name.matches("internals/(?!README).*");
                     Path directory = isDesign ? docs.resolve("internals") : docs;
                     String link =
                             directory.relativize(docs.resolve(name)).toString().replace('\\', '/');

@@ -43,7 +43,7 @@ class SpecTest {
 
     @Test
     void everyRuleIsDocumented() throws IOException {
-        String page = Files.readString(SPEC.resolve("README.md")) + Files.readString(SPEC.resolve("runs.txt"));
+        String page = Files.readString(SPEC.resolve("runs.txt"));
         List<String> missing = new ArrayList<>(names(Rule.values()));
         missing.addAll(names(LeaseRule.values()));
         missing.removeIf(

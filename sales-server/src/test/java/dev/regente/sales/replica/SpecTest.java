@@ -30,7 +30,6 @@ class SpecTest {
         // a commit without a majority cannot be written down in the model, it does not compact, its nodes know when
         // their disks returned from copies, and its voters are fixed
         assertThat(inModel).isSubsetOf(inCode).hasSize(inCode.size() - 5);
-        assertThat(Files.readString(SPEC.resolve("README.md")) + Files.readString(SPEC.resolve("runs.txt")))
-                .contains(inCode);
+        assertThat(Files.readString(SPEC.resolve("runs.txt"))).contains(inCode);
     }
 }
