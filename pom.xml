@@ -543,7 +543,8 @@
           <excludedGroups>${regente.tests.without}</excludedGroups>
           <forkCount>${regente.forks}</forkCount>
           <runOrder>${regente.order}</runOrder>
-          <argLine>@{argLine} ${regente.test.jvm}</argLine>
+          <!-- Java would warn of SQLite and of Byte Buddy. -->
+          <argLine>@{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${regente.test.jvm}</argLine>
           <!-- The tests choose the heap and the collector of the JVMs that they start, and compare what these print. -->
           <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,REGENTE_JAVA_OPTS</excludedEnvironmentVariables>
           <forkedProcessTimeoutInSeconds>${regente.module.seconds}</forkedProcessTimeoutInSeconds>
