@@ -37,6 +37,7 @@ class NodeCommandTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "--id 1 --peers nonsense --volatile | --peers: 'nonsense' is not a peer like 1=127.0.0.1:7101",
                 "--id 1 --peers 1=127.0.0.1 --volatile | --peers: '127.0.0.1' is not an address like 127.0.0.1:7101",

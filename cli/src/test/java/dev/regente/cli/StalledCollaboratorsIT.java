@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Limits are counted in looks, each after a sleep of 10 ms, so that they grow when the machine is busy.
  */
+@SuppressWarnings("ReferenceEquality") // workers are compared by identity
 class StalledCollaboratorsIT {
     /** The margin: a worker may run for one second beside its successor, which starts when the lease is over. */
     private static final int OVERLAP_LOOKS = 100;

@@ -103,9 +103,10 @@ class ElectionBuilderTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "1|'1' is not a peer like 1=127.0.0.1:7101",
-                "''|'' is not a peer",
+                "``|'' is not a peer",
                 "1=127.0.0.1:7101,|'' is not a peer",
                 "x=127.0.0.1:7101|'x=127.0.0.1:7101' is not a peer",
                 "0=127.0.0.1:7101|node ids begin at 1",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.client.view.LocalizedMessages;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -129,7 +130,7 @@ class ImportPageIT extends PagesFixture {
         String text =
                 "Loja;Vendedor;Descrição;Valor\nmartins-1;45678901234;Pão;%1$d,00\nmartins-1;45678901234;Pão;-%1$d,00\n";
         openImport();
-        Path first = Files.write(directory.resolve("dos.csv"), text.formatted(3).getBytes("IBM850"));
+        Path first = Files.write(directory.resolve("dos.csv"), text.formatted(3).getBytes(Charset.forName("IBM850")));
         browser.find("#import-file").sendKeys(first.toString());
 
         browser.awaitText("#import .doubt", "Em qual codificação", "Descrição IBM850");
@@ -142,7 +143,7 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#import-status", "Vendas registradas: 2");
 
         Path second =
-                Files.write(directory.resolve("next.csv"), text.formatted(4).getBytes("IBM850"));
+                Files.write(directory.resolve("next.csv"), text.formatted(4).getBytes(Charset.forName("IBM850")));
         browser.await("document.getElementById('import-file').disabled === false");
         browser.find("#import-file").sendKeys(second.toString());
         browser.awaitText("#import", "next.csv: 2 vendas", "IBM850, por exemplo: Pão");

@@ -149,6 +149,7 @@ class SalesFileFormatsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "01/02/2026,13/02/2026      | .  | 2026-02-01 2026-02-13",
                 "01/02/2026,02/13/2026      | .  | 2026-01-02 2026-02-13",

@@ -129,6 +129,7 @@ class SalesFileTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "s1                 | line-fields | 1 fields, not 2",
                 "s1,199,90          | line-fields | 3 fields, not 2 (an amount with a comma needs quotes",

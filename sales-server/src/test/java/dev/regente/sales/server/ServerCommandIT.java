@@ -64,6 +64,7 @@ class ServerCommandIT {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "--bogus | Unknown option: '--bogus'",
                 "--id 1 | the option --peers is missing",

@@ -100,6 +100,7 @@ class NodeOptionsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "--heartbeat 5 | '5' is not a duration such as 500ms",
                 "--algorithm raft | 'raft' is not an algorithm: use bully or ring",

@@ -16,6 +16,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Runs the manual's example of a long job that ends at a shutdown. */
+@SuppressWarnings("ReferenceEquality") // Spring's objects are compared by identity
 class LongJobExampleIT {
     /** Has steps without end. */
     static class Index {

@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
  * This class restores a new kernel from the saved state and compares the two kernels field by field. Static and
  * {@code transient} fields are not compared, nor are references to the {@link Host} and the {@link Setting}.
  */
+@SuppressWarnings("ReferenceEquality") // the same object needs no comparison
 public final class UnsavedFieldFinder {
     /** The objects that are being compared, tracked to stop the recursion at reference cycles. */
     private final Set<Object> inProgress = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -92,7 +92,7 @@ class ValidateCommandIT extends CommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
             Ones    # n' = n + 1 # k = 1 #                                           # 0 # match these runs: 2
             Ones    # n' = n + 2 # k = 1 #                                           # 1 # Next action does not allow
             Ones    # n' = n + 2 # k = 1 # ExtraSteps(e, k) == [Two |-> n' = n + 2]  # 0 # the mapping declares: Two

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TlaTraceMappingTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', textBlock = """
             Matches(e, k) == has[e.node] = e.state.has                           # true
             Same(e) == LET s == e.state IN s.has = 1; Matches(e, k) == Same(e)   # true
             EXTENDS Other; Matches(e, k) == Elsewhere(e)                         # true

@@ -26,6 +26,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * {@link LeaderOnly} beans and the listener containers named in {@code regente.listeners}. The search runs in the first
  * lifecycle phase, when the listener registries have created their containers but not started them.
  */
+@SuppressWarnings("ReferenceEquality") // Spring's objects are compared by identity
 public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
 

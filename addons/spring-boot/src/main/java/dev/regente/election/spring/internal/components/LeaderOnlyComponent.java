@@ -19,6 +19,7 @@ import org.springframework.context.SmartLifecycle;
  * starts, watches and stops it, so that a hanging call delays neither the election nor other components. One thread at
  * a time may call {@link #start} and {@link #stop}; any thread may query the health.
  */
+@SuppressWarnings("ReferenceEquality") // Spring's objects are compared by identity
 final class LeaderOnlyComponent {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
     private static final Duration POLL = Duration.ofMillis(100);

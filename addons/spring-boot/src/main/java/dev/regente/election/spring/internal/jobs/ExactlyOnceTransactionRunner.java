@@ -41,6 +41,7 @@ import org.springframework.util.StringUtils;
  * Runs a {@link LeaderOnly#exactlyOnce} method in a transaction of the application's transaction manager. The same
  * transaction marks the {@linkplain Schedule slot} as done.
  */
+@SuppressWarnings("ReferenceEquality") // Spring's objects are compared by identity
 final class ExactlyOnceTransactionRunner implements ScheduledJob.CommittingWork {
     /**
      * The timeout of a transaction that stays open during the pause before a retry. It is longer than any such pause,

@@ -48,6 +48,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
  * <p>A method that is scheduled at fixed times has a <em>job</em>: a {@link ScheduledJob}, which runs it once for each
  * {@linkplain Schedule slot}. Each method belongs to a {@link JobGroup}, whose election decides where it runs.
  */
+@SuppressWarnings("ReferenceEquality") // Spring's objects are compared by identity
 public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
 

@@ -38,6 +38,7 @@ import org.springframework.util.ReflectionUtils.MethodFilter;
  * leader-only method, it receives the marking proxy instead. This uses only public methods that all supported versions
  * of Spring have, and works with any {@code TaskScheduler}.
  */
+@SuppressWarnings("ReferenceEquality") // Spring's objects are compared by identity
 public final class SchedulerCallDetector implements BeanPostProcessor, BeanFactoryAware, PriorityOrdered {
     private static final ThreadLocal<MethodInvocation> CURRENT_CALL = new ThreadLocal<>();
 

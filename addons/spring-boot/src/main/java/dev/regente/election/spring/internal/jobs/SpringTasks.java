@@ -20,6 +20,7 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
  * The tasks that Spring has scheduled for one leader-only method. A task has no getter for its method or its future, so
  * both are accessed by reflection. Where that fails, a task counts as not cancelled, and keeps its times. Thread-safe.
  */
+@SuppressWarnings("ReferenceEquality") // Spring's objects are compared by identity
 final class SpringTasks {
     private static final String WRAPPED_FIELD = "runnable";
     private static final String FUTURE_FIELD = "future";

@@ -16,6 +16,7 @@ import org.springframework.core.Ordered;
  * all its {@link EligibilityCheck} beans must agree. The decision applies to the application's own election, and to those of
  * {@linkplain dev.regente.election.spring.LeaderOnly#group job groups}.
  */
+@SuppressWarnings("ReferenceEquality") // Spring's objects are compared by identity
 public final class ApplicationEligibility implements ApplicationListener<ContextClosedEvent>, Ordered {
     private static final String CLOSING = "the application is closing";
 

@@ -16,6 +16,7 @@ import org.springframework.context.event.ContextClosedEvent;
  * Publishes the callbacks of the election as {@link LeadershipEvent}s, with exactly one {@code Revoked} for each
  * {@code Elected}.
  */
+@SuppressWarnings("ReferenceEquality") // Spring's objects are compared by identity
 public final class LeadershipEventPublisher implements ApplicationListener<ContextClosedEvent> {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
 
