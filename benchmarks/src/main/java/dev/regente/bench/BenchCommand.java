@@ -8,6 +8,7 @@ import dev.regente.bench.election.IdleBench;
 import dev.regente.bench.election.ManyElectionsBench;
 import dev.regente.bench.sales.AgeBench;
 import dev.regente.bench.sales.ChaosBench;
+import dev.regente.bench.sales.GrowthBench;
 import dev.regente.bench.sales.ImportBench;
 import dev.regente.bench.sales.MisbehavingClientsBench;
 import dev.regente.bench.sales.SalesBench;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Spec;
             SalesBench.class,
             ChaosBench.class,
             ImportBench.class,
+            GrowthBench.class,
             VolumeBench.class,
             AgeBench.class,
             MisbehavingClientsBench.class,
@@ -46,6 +48,6 @@ public final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "name a benchmark to run: failover, database, rest, cold, deploy, elections, sales, import, chaos, volume, age or crowd");
+                "name a benchmark to run: failover, database, rest, cold, deploy, elections, sales, import, growth, chaos, volume, age or crowd");
     }
 }

@@ -1,5 +1,6 @@
 package dev.regente.bench.sales;
 
+import dev.regente.bench.sales.MeasuredProcess.Cost;
 import dev.regente.bench.tool.AbstractBenchmark;
 import dev.regente.bench.tool.CommandLineArguments;
 import dev.regente.bench.tool.MarkdownReport;
@@ -7,7 +8,6 @@ import java.io.BufferedWriter;
 import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -59,8 +59,6 @@ public final class ImportBench extends AbstractBenchmark {
 
     /** The CPU time and peak memory of each measured run, grouped by the name of the program. */
     private final Map<String, List<Cost>> costs = new LinkedHashMap<>();
-
-    private record Cost(double seconds, double mebibytes, double heapMebibytes) {}
 
     @Override
     protected boolean measure(MarkdownReport report) throws IOException, InterruptedException {
@@ -185,41 +183,9 @@ public final class ImportBench extends AbstractBenchmark {
         return file;
     }
 
-    /**
-     * Runs a program in a new JVM and returns its CPU time and peak memory.
-     *
-     * @param expected a part of the output that shows that the program did all its work
-     */
     private Cost runAndMeasure(String classPath, String mainClass, List<String> arguments, String expected)
             throws IOException, InterruptedException {
-        Path cost = directory.resolve("cost");
-        Path output = directory.resolve("output");
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        List<String> jvm = CommandLineArguments.of(
-                java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", classPath);
-        List<String> command =
-                CommandLineArguments.of(jvm, MeasuredProcess.class.getName(), cost, mainClass, arguments);
-        ProcessBuilder builder = new ProcessBuilder(command);
-        // The figures hold for the options above, which these variables could contradict.
-        builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
-        Process process = builder.redirectInput(Files.writeString(directory.resolve("password"), "demo\n")
-                        .toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            int status = process.waitFor();
-            String printed = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
-            if (status != 0 || !printed.contains(expected)) {
-                throw new IOException(arguments + " failed: " + printed);
-            }
-        } finally {
-            process.destroyForcibly();
-        }
-        String[] figures = Files.readString(cost).split(" ", -1);
-        return new Cost(
-                Long.parseLong(figures[0]) / 1e3,
-                Long.parseLong(figures[1]) / 1024.0,
-                Long.parseLong(figures[2]) / 1024.0);
+        return MeasuredProcess.run(
+                directory, MeasuredProcess.CLIENT_OPTIONS, classPath, mainClass, arguments, expected);
     }
 }
