@@ -36,7 +36,7 @@ public final class StateFlattener {
     }
 
     /** Returns the number of values in a state, including its records and sequences. It never has more lines. */
-    public static int countValues(Value state) {
+    private static int countValues(Value state) {
         int count = 1;
         if (state instanceof Value.Rec rec) {
             for (Value field : rec.fields().values()) {

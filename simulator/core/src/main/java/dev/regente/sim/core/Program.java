@@ -92,6 +92,14 @@ public interface Program {
         return false;
     }
 
+    /**
+     * Returns whether the node's state is costly to save. Such states enter the run's {@link Fingerprint} in turn, eight
+     * at each interval.
+     */
+    default boolean hasLargeState(NodeId node) {
+        return false;
+    }
+
     /** Returns whether the given store (a named file on the node's disk) keeps only its last record, instead of all. */
     default boolean keepsOnlyLast(String part, String store) {
         return false;

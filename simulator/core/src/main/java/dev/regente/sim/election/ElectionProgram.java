@@ -44,6 +44,12 @@ public record ElectionProgram(
                         : new Part<>(PART, new ElectionKernel(own, nomination.nominatorFactory(), removed)));
     }
 
+    /** The library's kernel keeps several entries for each peer. */
+    @Override
+    public boolean hasLargeState(NodeId node) {
+        return settings.apply(node).safety() != SafetyLevel.CLASSIC;
+    }
+
     @Override
     public boolean keepsOnlyLast(String part, String store) {
         return store.equals(TermRecord.STORE);

@@ -9,7 +9,6 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -84,19 +83,19 @@ class FingerprintTest {
         assertThat(run("s", 1, 2)).isNotEqualTo(run("s", 1, 1));
     }
 
-    /** Has a large state, of which no event shows anything. */
+    /** Has a state of which no event shows anything. */
     private record Silent(long secret, List<NodeId> saved, NodeId self) implements Kernel<Toys.Ping> {
         @Override
         public void on(Event<Toys.Ping> event, Host<Toys.Ping> host) {
             if (event instanceof Event.Started || event instanceof Event.Received) {
-                host.send(NodeId.of(self.number() % 8 + 1), new Toys.Ping(0));
+                host.send(NodeId.of(self.number() % 16 + 1), new Toys.Ping(0));
             }
         }
 
         @Override
         public Value save() {
             saved.add(self);
-            return Value.seq(Collections.nCopies(5_000, secret), Value::of);
+            return Value.of(secret);
         }
 
         @Override
@@ -111,12 +110,17 @@ class FingerprintTest {
             }
 
             @Override
+            public boolean hasLargeState(NodeId node) {
+                return true;
+            }
+
+            @Override
             public List<NodeId> connections(NodeId node, List<NodeId> all) {
                 return List.of();
             }
         };
-        Simulation simulation = new Simulation(Conditions.calm(8), program, Choices.seeded(1));
-        while (simulation.events() < 8 * 1024) {
+        Simulation simulation = new Simulation(Conditions.calm(16), program, Choices.seeded(1));
+        while (simulation.events() < 2 * 1024) {
             simulation.step(Long.MAX_VALUE);
         }
         return simulation.fingerprint();
@@ -127,8 +131,8 @@ class FingerprintTest {
         List<NodeId> saved = new ArrayList<>();
         Fingerprint usual = runSilentNodes(0, saved);
 
-        assertThat(saved).hasSize(8).doesNotHaveDuplicates();
-        for (int node = 1; node <= 8; node++) {
+        assertThat(saved).hasSize(16).doesNotHaveDuplicates();
+        for (int node = 1; node <= 16; node++) {
             assertThat(runSilentNodes(node, saved)).as("node " + node).isNotEqualTo(usual);
         }
     }
