@@ -23,10 +23,14 @@ final class SqlState extends SalesView implements SalesState {
     private static final int MAX_CACHED = 10_000;
     private static final int ROWS_PER_INSERT = 50;
     private static final String INSERT_SALES =
-            "INSERT INTO sales (id, seller, store, cents, date, date_given, product, note) VALUES ";
-    private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?)";
-    private static final String INSERT_MANY = INSERT_SALES + (VALUES + ", ").repeat(ROWS_PER_INSERT - 1) + VALUES;
+            "INSERT INTO sales (id, seller, store, cents, date, date_given, product, note, original, payment, customer)"
+                    + " VALUES ";
+    private static final int COLUMNS = 11;
+    private static final String VALUES = "(" + "?, ".repeat(COLUMNS - 1) + "?)";
     private static final String SKIP_EXISTING = " ON CONFLICT (id) DO NOTHING";
+    private static final String INSERT_IF_ABSENT = INSERT_SALES + VALUES + SKIP_EXISTING;
+    private static final String INSERT_MANY_IF_ABSENT =
+            INSERT_SALES + (VALUES + ", ").repeat(ROWS_PER_INSERT - 1) + VALUES + SKIP_EXISTING;
 
     private final RunningTotals totals = new RunningTotals();
     /**
@@ -116,15 +120,14 @@ final class SqlState extends SalesView implements SalesState {
     @Override
     public void add(Sale sale) {
         statements.executeUpdate(INSERT_SALES + VALUES, toParameters(List.of(sale)));
-        updateTotalsAndWriteDetails(sale);
+        totals.add(sale, 1);
     }
 
     @Override
     public boolean addIfAbsent(Sale sale) {
-        boolean added =
-                statements.executeUpdate(INSERT_SALES + VALUES + SKIP_EXISTING, toParameters(List.of(sale))) == 1;
+        boolean added = statements.executeUpdate(INSERT_IF_ABSENT, toParameters(List.of(sale))) == 1;
         if (added) {
-            updateTotalsAndWriteDetails(sale);
+            totals.add(sale, 1);
         }
         return added;
     }
@@ -138,8 +141,7 @@ final class SqlState extends SalesView implements SalesState {
             // size.
             int to = from + ROWS_PER_INSERT <= sales.size() ? from + ROWS_PER_INSERT : from + 1;
             added += statements.executeUpdate(
-                    (to - from == 1 ? INSERT_SALES + VALUES : INSERT_MANY) + SKIP_EXISTING,
-                    toParameters(sales.subList(from, to)));
+                    to - from == 1 ? INSERT_IF_ABSENT : INSERT_MANY_IF_ABSENT, toParameters(sales.subList(from, to)));
             from = to;
         }
         boolean all = added == sales.size();
@@ -148,26 +150,9 @@ final class SqlState extends SalesView implements SalesState {
         }
         statements.executeUpdate("RELEASE SAVEPOINT sales");
         if (all) {
-            sales.forEach(this::updateTotalsAndWriteDetails);
+            sales.forEach(sale -> totals.add(sale, 1));
         }
         return all;
-    }
-
-    /**
-     * Adds a new sale to the running totals, and writes its optional fields. The optional fields are written by a
-     * separate statement, because few sales have them and the common insert should stay fast.
-     */
-    private void updateTotalsAndWriteDetails(Sale sale) {
-        totals.add(sale, 1);
-        Sale.Details details = sale.details();
-        if (sale.hasDetails()) {
-            statements.executeUpdate(
-                    "UPDATE sales SET original = ?, payment = ?, customer = ? WHERE id = ?",
-                    emptyToNull(details.original()),
-                    emptyToNull(details.payment()),
-                    emptyToNull(details.customer()),
-                    sale.id());
-        }
     }
 
     private static String emptyToNull(String text) {
@@ -175,7 +160,7 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     private static Object[] toParameters(List<Sale> sales) {
-        Object[] values = new Object[8 * sales.size()];
+        Object[] values = new Object[COLUMNS * sales.size()];
         int at = 0;
         for (Sale sale : sales) {
             values[at++] = sale.id();
@@ -186,6 +171,9 @@ final class SqlState extends SalesView implements SalesState {
             values[at++] = sale.dateGiven() ? 1 : 0;
             values[at++] = sale.product();
             values[at++] = sale.note();
+            values[at++] = emptyToNull(sale.details().original());
+            values[at++] = emptyToNull(sale.details().payment());
+            values[at++] = emptyToNull(sale.details().customer());
         }
         return values;
     }

@@ -10,7 +10,7 @@ import java.util.UUID;
  *
  * @param method GET, POST or DELETE
  * @param path the path and query, already encoded
- * @param body the body, or null
+ * @param body the body as JSON, or null
  * @param token the session's token, or null if none is needed
  * @param changes whether the request changes data, so that a lost response leaves its outcome unknown
  * @param conflictIsFinal whether status 409 (Conflict) proves that the request was never carried out, not even by an
@@ -21,7 +21,7 @@ import java.util.UUID;
 record ApiRequest(
         String method,
         String path,
-        JsonNode body,
+        String body,
         String token,
         boolean changes,
         boolean conflictIsFinal,
@@ -32,7 +32,7 @@ record ApiRequest(
     private static final int BYTES_PER_SECOND = 16_000;
 
     ApiRequest(String method, String path, JsonNode body, String token, boolean changes, boolean conflictIsFinal) {
-        this(method, path, body, token, changes, conflictIsFinal, null);
+        this(method, path, body == null ? null : body.toString(), token, changes, conflictIsFinal, null);
     }
 
     static ApiRequest forRead(String path, String token) {
@@ -58,7 +58,7 @@ record ApiRequest(
 
     /** Returns the time that a server allows for sending the body, or zero if even a slow line sends it in a second. */
     Duration uploadTime() {
-        long bytes = body == null ? 0 : body.toString().getBytes(StandardCharsets.UTF_8).length;
+        long bytes = body == null ? 0 : body.getBytes(StandardCharsets.UTF_8).length;
         return bytes > BYTES_PER_SECOND ? MIN_UPLOAD_TIME.plusMillis(bytes * 1000 / BYTES_PER_SECOND) : Duration.ZERO;
     }
 

@@ -163,7 +163,7 @@ final class ClusterHttpClient implements RetryState.Transport {
         HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.noBody();
         if (request.body() != null) {
             message.header("Content-Type", "application/json");
-            body = HttpRequest.BodyPublishers.ofString(request.body().toString());
+            body = HttpRequest.BodyPublishers.ofString(request.body());
         }
         if (request.idempotencyKey() != null) {
             message.header("Idempotency-Key", request.idempotencyKey().toString());
