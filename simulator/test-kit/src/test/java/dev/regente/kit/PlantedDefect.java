@@ -35,7 +35,7 @@ enum PlantedDefect implements SystemUnderTest {
 
     @Override
     public SystemRun open(Scenario scenario) {
-        SystemRun election = new ElectionSystem().open(scenario);
+        SystemRun election = new ElectionSystem().withoutEarlyChecks().open(scenario);
         Program planted = new PlantedProgram(this, (ElectionProgram) election.program());
         InvocationHandler withProgram = (proxy, method, arguments) ->
                 method.getName().equals("program") ? planted : method.invoke(election, arguments);

@@ -75,7 +75,7 @@ class PlantedSourceDefectsTest {
     private static void assertCaught(Defect defect) {
         String yaml = "{ until: 20s, cluster: { %s }, faults: [%s] }".formatted(defect.cluster(), defect.faults());
         SourceDefect.Trial<String> firstFailure =
-                () -> new ScenarioRun(new ElectionSystem(), ScenarioYaml.read("planted", yaml))
+                () -> new ScenarioRun(new ElectionSystem().withoutEarlyChecks(), ScenarioYaml.read("planted", yaml))
                         .run()
                         .firstFailure();
 

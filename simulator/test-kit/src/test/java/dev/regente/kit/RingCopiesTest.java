@@ -2,7 +2,9 @@ package dev.regente.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.election.MessageBoundCheck;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
@@ -27,14 +29,17 @@ class RingCopiesTest {
                 name: no acknowledgements
                 until: 6s
                 cluster: {algorithm: %s, safety: classic, heartbeat: 100ms, nodes: %d}
+                expect: {always: [messages-are-bounded]}
                 faults:
                 - {at: 1s, cut: any->1, silent: true}
                 %s""".formatted(algorithm, nodes, cuts));
     }
 
     private static String findFailure(Scenario scenario) {
+        Checker bound = new MessageBoundCheck(scenario.cluster(), MessageBoundCheck.TIGHT, 0);
+        // Unlike the other methods, this one accepts a check that the algorithm list-ring does not have by itself.
         return new ScenarioRun(scenario)
-                .run(Choices.unrecorded(1), List.of(new MessageBound(scenario)))
+                .run(Choices.unrecorded(1), List.of(), List.of(bound))
                 .firstFailure();
     }
 

@@ -1,5 +1,19 @@
 package dev.regente.sim.election;
 
+import static dev.regente.sim.scenario.Assumption.ACCURATE_DETECTOR;
+import static dev.regente.sim.scenario.Assumption.ALL_RULES;
+import static dev.regente.sim.scenario.Assumption.ANSWERS_IN_TIME;
+import static dev.regente.sim.scenario.Assumption.CLOCK_BOUND;
+import static dev.regente.sim.scenario.Assumption.FIFO;
+import static dev.regente.sim.scenario.Assumption.HONEST_DISK;
+import static dev.regente.sim.scenario.Assumption.MAJORITY_OF_DISKS;
+import static dev.regente.sim.scenario.Assumption.NO_DISK_LOSS;
+import static dev.regente.sim.scenario.Assumption.NO_LOSS;
+import static dev.regente.sim.scenario.Assumption.NO_MESSAGE_FAULTS;
+import static dev.regente.sim.scenario.Assumption.NO_RESTART;
+import static dev.regente.sim.scenario.Assumption.OWN_IDENTITY;
+import static dev.regente.sim.scenario.Assumption.SYNCHRONY;
+
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.PropertyType;
@@ -26,12 +40,7 @@ public final class ElectionGuarantees {
         Map<String, Set<Assumption>> known = new TreeMap<>(claims);
         known.put(
                 PropertyType.ONE_LEADER_AT_A_TIME.key(),
-                EnumSet.of(
-                        Assumption.NO_LOSS,
-                        Assumption.FIFO,
-                        Assumption.NO_RESTART,
-                        Assumption.OWN_IDENTITY,
-                        Assumption.ACCURATE_DETECTOR));
+                EnumSet.of(NO_LOSS, FIFO, NO_RESTART, OWN_IDENTITY, ACCURATE_DETECTOR));
         return known;
     }
 
@@ -43,7 +52,7 @@ public final class ElectionGuarantees {
     static Map<String, Set<Assumption>> adaptToLeaseStore(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>();
         claims.forEach((property, assumptions) -> {
-            Set<Assumption> all = EnumSet.of(Assumption.NO_DISK_LOSS, Assumption.OWN_IDENTITY);
+            Set<Assumption> all = EnumSet.of(NO_DISK_LOSS, OWN_IDENTITY);
             all.addAll(assumptions);
             known.put(property, all);
         });
@@ -60,12 +69,12 @@ public final class ElectionGuarantees {
     static Map<String, Set<Assumption>> narrowExcuses(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>(claims);
         claims.forEach((property, assumptions) -> {
-            if (assumptions.contains(Assumption.NO_DISK_LOSS)) {
+            if (assumptions.contains(NO_DISK_LOSS)) {
                 Set<Assumption> fewer = EnumSet.copyOf(assumptions);
-                fewer.remove(Assumption.NO_DISK_LOSS);
-                fewer.add(Assumption.MAJORITY_OF_DISKS);
+                fewer.remove(NO_DISK_LOSS);
+                fewer.add(MAJORITY_OF_DISKS);
                 if (property.equals(PropertyType.LEADER_WITHIN_BOUND.key())) {
-                    fewer.remove(Assumption.NO_MESSAGE_FAULTS);
+                    fewer.remove(NO_MESSAGE_FAULTS);
                 }
                 known.put(property, fewer);
             }
@@ -81,56 +90,50 @@ public final class ElectionGuarantees {
         Map<String, Set<Assumption>> claims = new TreeMap<>();
         claims.put(PropertyType.PAIRED_NOTICES.key(), Set.of());
         if (safety == SafetyLevel.CLASSIC) {
-            Set<Assumption> crashStop = EnumSet.of(
-                    Assumption.NO_LOSS,
-                    Assumption.SYNCHRONY,
-                    Assumption.FIFO,
-                    Assumption.NO_RESTART,
-                    Assumption.OWN_IDENTITY,
-                    Assumption.CLOCK_BOUND);
-            claims.put("agreed-leader", EnumSet.copyOf(crashStop));
-            crashStop.add(Assumption.ACCURATE_DETECTOR);
+            Set<Assumption> crashStop = EnumSet.of(NO_LOSS, SYNCHRONY, FIFO, NO_RESTART, OWN_IDENTITY, CLOCK_BOUND);
+            claims.put(PropertyType.AGREED_LEADER.key(), EnumSet.copyOf(crashStop));
+            crashStop.add(ACCURATE_DETECTOR);
             claims.put(PropertyType.ONE_LEADER_AT_A_TIME.key(), crashStop);
-
+            claims.put(
+                    PropertyType.MESSAGES_ARE_BOUNDED.key(), listAssumptions(PropertyType.MESSAGES_ARE_BOUNDED, false));
             return claims;
         }
-        Set<Assumption> safe = EnumSet.of(Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS, Assumption.ALL_RULES);
-        claims.put(PropertyType.ONE_LEADER_PER_TERM.key(), safe);
-        claims.put(PropertyType.TOKENS_ONLY_GROW.key(), safe);
-        claims.put(PropertyType.ACKS_ONLY_GROW.key(), safe);
-        claims.put(PropertyType.ENDED_LEAD_STAYS_ENDED.key(), safe);
-        claims.put(PropertyType.OWN_RECORD.key(), EnumSet.of(Assumption.OWN_IDENTITY));
-        if (safety == SafetyLevel.LEASED) {
-            Set<Assumption> leased = EnumSet.of(
-                    Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS, Assumption.ALL_RULES, Assumption.CLOCK_BOUND);
-            claims.put(PropertyType.ONE_LEADER_AT_A_TIME.key(), leased);
-            // Fencing tokens grow in the order in which leaders take office only as long as no two nodes lead at once.
-            claims.put(PropertyType.TOKENS_ONLY_GROW.key(), leased);
-        }
-        claims.put(
-                PropertyType.ONE_LEADER_ONCE_CONNECTED.key(),
-                EnumSet.of(Assumption.ALL_RULES, Assumption.NO_MESSAGE_FAULTS, Assumption.CLOCK_BOUND));
-        Set<Assumption> live = EnumSet.of(
-                Assumption.HONEST_DISK,
-                Assumption.NO_DISK_LOSS,
-                Assumption.ALL_RULES,
-                Assumption.CLOCK_BOUND,
-                Assumption.ANSWERS_IN_TIME,
-                Assumption.NO_MESSAGE_FAULTS,
-                Assumption.OWN_IDENTITY);
-        for (String property : new String[] {
-            "agreed-leader",
-            PropertyType.LEADER_WITHIN_BOUND.key(),
-            PropertyType.NO_VOTES_WHEN_CUT_OFF.key(),
-            PropertyType.TERMS_BOUNDED.key(),
-            PropertyType.LEADER_CHANGES_BOUNDED.key(),
-            PropertyType.FOLLOWED_WITHIN_BOUND.key(),
-            PropertyType.UNDISTURBED_LEAD.key(),
-            PropertyType.STABLE_LEADER.key(),
-            PropertyType.WARNED_BEFORE_LOSS.key()
-        }) {
-            claims.put(property, live);
+        boolean leased = safety == SafetyLevel.LEASED;
+        for (PropertyType promise : PropertyType.promises()) {
+            if (leased || promise != PropertyType.ONE_LEADER_AT_A_TIME) {
+                claims.put(promise.key(), listAssumptions(promise, leased));
+            }
         }
         return claims;
+    }
+
+    private static Set<Assumption> listAssumptions(PropertyType promise, boolean leased) {
+        return switch (promise) {
+            case PAIRED_NOTICES -> Set.of();
+            case OWN_RECORD -> EnumSet.of(OWN_IDENTITY);
+            case ONE_LEADER_PER_TERM, ACKS_ONLY_GROW, ENDED_LEAD_STAYS_ENDED ->
+                EnumSet.of(HONEST_DISK, MAJORITY_OF_DISKS, ALL_RULES);
+            case ONE_LEADER_AT_A_TIME -> EnumSet.of(HONEST_DISK, MAJORITY_OF_DISKS, ALL_RULES, CLOCK_BOUND);
+            // Fencing tokens grow in the order in which leaders take office only as long as no two nodes lead at once.
+            case TOKENS_ONLY_GROW ->
+                listAssumptions(leased ? PropertyType.ONE_LEADER_AT_A_TIME : PropertyType.ONE_LEADER_PER_TERM, leased);
+            case ROLE_IS_RESPECTED, VOTE_IS_DURABLE, ONE_VOTE_PER_TERM, LOST_DISK_IS_SILENT ->
+                EnumSet.of(HONEST_DISK, MAJORITY_OF_DISKS, ALL_RULES, OWN_IDENTITY);
+            case LEASE_IS_RESPECTED -> EnumSet.of(HONEST_DISK, MAJORITY_OF_DISKS, ALL_RULES, OWN_IDENTITY, CLOCK_BOUND);
+            case NO_ENDLESS_WAIT, NEW_LAP_GOES_ON, ANSWERS_END -> EnumSet.of(ALL_RULES, OWN_IDENTITY);
+            // After a long pause or delay, a node answers all the messages that have waited for it at once.
+            case MESSAGES_ARE_BOUNDED -> EnumSet.of(ALL_RULES, OWN_IDENTITY, CLOCK_BOUND, SYNCHRONY);
+            case ONE_LEADER_ONCE_CONNECTED -> EnumSet.of(ALL_RULES, NO_MESSAGE_FAULTS, CLOCK_BOUND);
+            // The other promises are of liveness, and need all that L1 assumes.
+            default ->
+                EnumSet.of(
+                        HONEST_DISK,
+                        NO_DISK_LOSS,
+                        ALL_RULES,
+                        CLOCK_BOUND,
+                        ANSWERS_IN_TIME,
+                        NO_MESSAGE_FAULTS,
+                        OWN_IDENTITY);
+        };
     }
 }

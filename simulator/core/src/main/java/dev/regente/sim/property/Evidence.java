@@ -92,6 +92,11 @@ public final class Evidence {
                     add(Subject.RESTART);
                 }
             }
+            case DISK -> {
+                if (occurrence.change() == Occurrence.Change.DISK_LOST) {
+                    add(Subject.LOST_DISK);
+                }
+            }
             default -> {}
         }
     }

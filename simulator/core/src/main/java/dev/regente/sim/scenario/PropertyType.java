@@ -3,11 +3,15 @@ package dev.regente.sim.scenario;
 import dev.regente.sim.scenario.Proposition.Signature;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The table of the properties that a scenario can name. Each row gives the property's kind, its meaning for {@code
  * eventually} and its arguments, or for a check the system that it needs. The row ends with the {@link Subject}s that
  * a run must contain to test the property. {@code docs/simulator/scenario-format.md} defines the properties.
+ *
+ * <p>The checks are the library's promises. The simulator judges them in every run that they apply to, and the jqwik
+ * properties do so under random faults.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the lists are unmodifiable
 public enum PropertyType {
@@ -16,6 +20,7 @@ public enum PropertyType {
     LEADERLESS(Kind.STATE, Meaning.UNHEALTHY, Signature.NODE, Subject.ANNOUNCEMENT, Subject.RUNNING_NODE),
     UP(Kind.STATE, Meaning.HEALTHY, Signature.NODE),
     DISAGREE(Kind.STATE, Meaning.UNHEALTHY, Signature.FOUR_NODES, Subject.ANNOUNCEMENT),
+    /** A state, and also a part of L1: after the last fault, all nodes agree. */
     AGREED_LEADER(Kind.STATE, Meaning.HEALTHY, Signature.OPTIONAL_NODE, Subject.ELECTION),
     NO_LEADER(Kind.STATE, Meaning.UNHEALTHY, Signature.NONE, Subject.ELECTION),
     TWO_SELF_STYLED_LEADERS(Kind.STATE, Meaning.UNHEALTHY, Signature.NONE, Subject.LEADER),
@@ -42,29 +47,69 @@ public enum PropertyType {
     RECEIVED(Kind.MOMENT, Meaning.NEUTRAL, Signature.TYPE_AND_LINK, Subject.MESSAGE),
     EXPLAINED(Kind.MOMENT, Meaning.NEUTRAL, Signature.KEY, Subject.EXPLANATION),
 
-    ONE_LEADER_AT_A_TIME(Needs.ELECTION, Subject.LEADER),
-    PAIRED_NOTICES(Needs.ELECTION, Subject.LEADER),
-    ONE_LEADER_PER_TERM(Needs.TERMS, Subject.LEADER, Subject.TERM),
-    TOKENS_ONLY_GROW(Needs.TERMS, Subject.LEADER, Subject.TERM),
-    ENDED_LEAD_STAYS_ENDED(Needs.LIBRARY, Subject.ENDED_LEADERSHIP),
-    WARNED_BEFORE_LOSS(Needs.LIBRARY, Subject.ENDED_LEADERSHIP),
-    LEADER_WITHIN_BOUND(Needs.LIBRARY, Subject.LEADER, Subject.CALM_PERIOD),
-    ACKS_ONLY_GROW(Needs.MAJORITY, Subject.LEADER),
-    OWN_RECORD(Needs.MAJORITY, Subject.RESTART),
-    ONE_LEADER_ONCE_CONNECTED(Needs.MAJORITY + Needs.CHANGING_MEMBERS, Subject.LEADER, Subject.CALM_PERIOD),
-    FOLLOWED_WITHIN_BOUND(Needs.MAJORITY, Subject.LEADER, Subject.CALM_PERIOD),
-    NO_VOTES_WHEN_CUT_OFF(Needs.MAJORITY, Subject.UNREACHABLE_PEER),
-    TERMS_BOUNDED(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER),
-    LEADER_CHANGES_BOUNDED(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER),
-    UNDISTURBED_LEAD(Needs.LEASED + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD),
-    STABLE_LEADER(Needs.MAJORITY + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD),
-    ROLE_IS_RESPECTED(Needs.MAJORITY + ", and a witness or an observer", Subject.LEADER);
+    // Safety: what never happens.
 
-    /** A state holds for a while, a moment is true for one event, and a check holds until its checker reports it. */
+    /** S1: each token has one holder. */
+    ONE_LEADER_PER_TERM(Kind.SAFETY, Needs.TERMS, Subject.LEADER, Subject.TERM),
+    /** S1: a later leader has a larger token. */
+    TOKENS_ONLY_GROW(Kind.SAFETY, Needs.TERMS, Subject.LEADER, Subject.TERM),
+    /** S2, which the library guarantees at the level {@code leased}. */
+    ONE_LEADER_AT_A_TIME(Kind.SAFETY, Needs.ELECTION, Subject.LEADER),
+    /** {@code Elected} and {@code Revoked} alternate. */
+    PAIRED_NOTICES(Kind.SAFETY, Needs.ELECTION, Subject.LEADER),
+    /** An expired lease is never extended. */
+    ENDED_LEAD_STAYS_ENDED(Kind.SAFETY, Needs.LIBRARY, Subject.ENDED_LEADERSHIP),
+    /** No voter returns to an older leader. */
+    ACKS_ONLY_GROW(Kind.SAFETY, Needs.MAJORITY, Subject.LEADER),
+    /** A node uses no other node's disk. */
+    OWN_RECORD(Kind.SAFETY, Needs.MAJORITY, Subject.RESTART),
+    /** No witness and no observer is elected. */
+    ROLE_IS_RESPECTED(Kind.SAFETY, Needs.MAJORITY + ", and a witness or an observer", Subject.LEADER),
+    /** A vote is on disk before it is sent. */
+    VOTE_IS_DURABLE(Kind.SAFETY, Needs.MAJORITY, Subject.LEADER),
+    /** A node votes for one candidate in each term, whatever happens to its disk. */
+    ONE_VOTE_PER_TERM(Kind.SAFETY, Needs.MAJORITY, Subject.LEADER),
+    /** A voter supports nobody else during a lease that it has granted. */
+    LEASE_IS_RESPECTED(Kind.SAFETY, Needs.LEASED, Subject.LEADER),
+    /** A voter with an empty disk waits for an operator. */
+    LOST_DISK_IS_SILENT(Kind.SAFETY, Needs.MAJORITY + Needs.FIXED_MEMBERS, Subject.LEADER, Subject.LOST_DISK),
+
+    // Liveness: what happens in the end, and what does not go on for ever.
+
+    /** L1: a node that reaches a majority is elected. */
+    LEADER_WITHIN_BOUND(Kind.LIVENESS, Needs.LIBRARY, Subject.LEADER, Subject.CALM_PERIOD),
+    /** L2: while the faults stay the same, the leader does. */
+    STABLE_LEADER(Kind.LIVENESS, Needs.MAJORITY + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD),
+    /** Nodes that reach the leader follow it. */
+    FOLLOWED_WITHIN_BOUND(Kind.LIVENESS, Needs.MAJORITY, Subject.LEADER, Subject.CALM_PERIOD),
+    /** A stale disk stops when it meets the cluster. */
+    ONE_LEADER_ONCE_CONNECTED(
+            Kind.LIVENESS, Needs.MAJORITY + Needs.CHANGING_MEMBERS, Subject.LEADER, Subject.CALM_PERIOD),
+    /** A leader is told that its lease is at risk. */
+    WARNED_BEFORE_LOSS(Kind.LIVENESS, Needs.LIBRARY, Subject.ENDED_LEADERSHIP),
+    /** Without faults, a leadership lasts. */
+    UNDISTURBED_LEAD(Kind.LIVENESS, Needs.LEASED + Needs.TIMELY, Subject.LEADER, Subject.CALM_PERIOD),
+    /** A node without a majority raises no term. */
+    NO_VOTES_WHEN_CUT_OFF(Kind.LIVENESS, Needs.MAJORITY, Subject.UNREACHABLE_PEER),
+    /** Terms grow with the faults, not with time. */
+    TERMS_BOUNDED(Kind.LIVENESS, Needs.MAJORITY + Needs.TIMELY, Subject.LEADER),
+    /** The number of leaders grows with the faults, not with time. */
+    LEADER_CHANGES_BOUNDED(Kind.LIVENESS, Needs.MAJORITY + Needs.TIMELY, Subject.LEADER),
+    /** A node that may lead always waits for a timer or a write. */
+    NO_ENDLESS_WAIT(Kind.LIVENESS, Needs.MAJORITY, Subject.LEADER),
+    /** The ring forwards the first lap of a restarted node. */
+    NEW_LAP_GOES_ON(Kind.LIVENESS, "ring at the level tokens or leased" + Needs.FIXED_MEMBERS, Subject.RESTART),
+    /** There is no storm of messages. */
+    MESSAGES_ARE_BOUNDED(Kind.LIVENESS, "database, bully, ring or random, with heartbeats", Subject.LEADER),
+    /** No two nodes answer each other for ever. */
+    ANSWERS_END(Kind.LIVENESS, Needs.MAJORITY, Subject.LEADER);
+
+    /** A state holds for a while, a moment is true for one event, and a check of safety or liveness holds until its checker reports it. */
     enum Kind {
         STATE,
         MOMENT,
-        CHECK
+        SAFETY,
+        LIVENESS
     }
 
     /** What a property says about the cluster. Under {@code eventually}, health from before the last fault must last. */
@@ -81,6 +126,7 @@ public enum PropertyType {
         static final String LEASED = "bully, ring or random at the level leased";
         static final String LIBRARY = "database, " + MAJORITY;
         static final String CHANGING_MEMBERS = ", and a fault that changes the members";
+        static final String FIXED_MEMBERS = ", and no fault that changes the members";
         static final String TIMELY =
                 ", and a network that loses nothing and whose latency is fixed or uniform, at most (timeout - heartbeat) / 3";
     }
@@ -96,8 +142,8 @@ public enum PropertyType {
         this(kind, meaning, signature, "", subjects);
     }
 
-    PropertyType(String requirement, Subject... subjects) {
-        this(Kind.CHECK, Meaning.HEALTHY, Signature.NONE, requirement, subjects);
+    PropertyType(Kind kind, String requirement, Subject... subjects) {
+        this(kind, Meaning.HEALTHY, Signature.NONE, requirement, subjects);
     }
 
     PropertyType(Kind kind, Meaning meaning, Signature signature, String requirement, Subject[] subjects) {
@@ -106,6 +152,22 @@ public enum PropertyType {
         this.signature = signature;
         this.requirement = requirement;
         this.subjects = List.of(subjects);
+    }
+
+    /** Lists what the library promises: every check, and {@link #AGREED_LEADER}. */
+    public static List<PropertyType> promises() {
+        return Stream.of(values())
+                .filter(type -> type.isCheck() || type == AGREED_LEADER)
+                .toList();
+    }
+
+    boolean isCheck() {
+        return kind == Kind.SAFETY || kind == Kind.LIVENESS;
+    }
+
+    /** Returns whether this is a check of safety: something that must never happen. */
+    public boolean isSafety() {
+        return kind == Kind.SAFETY;
     }
 
     /** Returns the name in scenarios and violations, such as {@code one-leader-per-term}. */

@@ -152,7 +152,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
      * one-leader-per-term} does. Always false for a negated proposition.
      */
     public boolean isCheck() {
-        return !negated && isOfKind(PropertyType.Kind.CHECK);
+        return !negated && type() != null && type().isCheck();
     }
 
     /** Returns the row of this proposition in the table; null if its name is not one of {@link #names}. */
@@ -160,14 +160,9 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         return TYPES.get(name);
     }
 
-    private boolean isOfKind(PropertyType.Kind kind) {
-        PropertyType type = type();
-        return type != null && type.kind == kind;
-    }
-
     /** Returns whether this proposition is about a single event, like {@code elected} and {@code not elected}. */
     public boolean isMoment() {
-        return isOfKind(PropertyType.Kind.MOMENT);
+        return type() != null && type().kind == PropertyType.Kind.MOMENT;
     }
 
     /** Returns whether this proposition says that the cluster works, like {@code agreed-leader} and {@code not no-leader}. */
@@ -178,7 +173,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
 
     /** Returns what a run must contain to test this proposition. A negated check needs nothing but its violation. */
     public List<Subject> subjects() {
-        return type() == null || (negated && isOfKind(PropertyType.Kind.CHECK)) ? List.of() : type().subjects;
+        return type() == null || (negated && type().isCheck()) ? List.of() : type().subjects;
     }
 
     /** Returns the argument at index {@code i} as a node id, or null if that optional argument was left out. */

@@ -14,6 +14,8 @@ public enum Subject {
     RUNNING_NODE("it held only while its nodes were down"),
     /** A node has started for a second time. */
     RESTART("no node restarted"),
+    /** A disk was replaced by an empty one. */
+    LOST_DISK("no disk was lost"),
     /** A link was cut, or a process was down or paused. */
     UNREACHABLE_PEER("no node was cut off from another"),
     /** The time within which the library guarantees an election has passed without a fault. */

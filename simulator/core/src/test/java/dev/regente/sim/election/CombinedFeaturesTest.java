@@ -156,7 +156,8 @@ class CombinedFeaturesTest {
     }
 
     private static ScenarioRun.Outcome run(Scenario scenario, Rule... removed) {
-        return new ScenarioRun(new ElectionSystem(Set.of(removed)), scenario).run();
+        ElectionSystem system = new ElectionSystem(Set.of(removed));
+        return new ScenarioRun(removed.length == 0 ? system : system.withoutEarlyChecks(), scenario).run();
     }
 
     @ParameterizedTest

@@ -200,7 +200,7 @@ public enum MutantSchedules {
         @Override
         List<Violation> run(Set<Rule> removed, long seed) {
             Scenario scenario = scenario(seed);
-            SystemRun opened = new ElectionSystem(removed).open(scenario);
+            SystemRun opened = new ElectionSystem(removed).withoutEarlyChecks().open(scenario);
             Simulation run = new Simulation(scenario.conditions(), opened.program(), Choices.seeded(seed));
             opened.checkers().forEach(run::watch);
             run.keepDiskHistory();
@@ -446,7 +446,7 @@ public enum MutantSchedules {
 
     /** Returns the violations of a cluster without these rules under the schedule of this seed. */
     List<Violation> run(Set<Rule> removed, long seed) {
-        return new ScenarioRun(new ElectionSystem(removed), scenario(seed))
+        return new ScenarioRun(new ElectionSystem(removed).withoutEarlyChecks(), scenario(seed))
                 .run()
                 .violations();
     }
@@ -475,7 +475,7 @@ public enum MutantSchedules {
     /** After 5 has crashed, 4 is a candidate for a high term, and crashes at its first VOTE; {@code votes} delays or drops these. */
     private static List<Violation> lonelyCandidate(
             Set<Rule> removed, Scenario scenario, Interceptor.Verdict votes, long backNanos) {
-        SystemRun opened = new ElectionSystem(removed).open(scenario);
+        SystemRun opened = new ElectionSystem(removed).withoutEarlyChecks().open(scenario);
         Simulation simulation =
                 new Simulation(scenario.conditions(), opened.program(), Choices.seeded(scenario.seed()));
         opened.checkers().forEach(simulation::watch);

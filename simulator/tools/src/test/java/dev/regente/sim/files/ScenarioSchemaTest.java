@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.ScenarioFormat;
 import java.io.IOException;
@@ -137,6 +138,23 @@ class ScenarioSchemaTest {
             words.add(assumption.toString());
         }
         assertThat(words).allSatisfy(word -> assertThat(page).contains("`" + word));
+    }
+
+    @Test
+    void tableOfChecksListsExactlyThePromises() throws IOException {
+        List<String> listed = document("simulator/scenario-format.md")
+                .lines()
+                .dropWhile(line -> !line.startsWith("| check |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .flatMap(row -> Pattern.compile("`([a-z-]+)`")
+                        .matcher(row.substring(0, row.indexOf('|', 1)))
+                        .results())
+                .map(name -> name.group(1))
+                .toList();
+
+        assertThat(listed)
+                .containsExactlyInAnyOrderElementsOf(
+                        PropertyType.promises().stream().map(PropertyType::key).toList());
     }
 
     /** Validates by the subset of JSON Schema used here: types, enums, patterns, bounds, properties, items, anyOf, references. */

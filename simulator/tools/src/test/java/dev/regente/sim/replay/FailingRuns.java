@@ -59,7 +59,7 @@ public final class FailingRuns {
         }
         Mutant mutant = Mutant.valueOf(name);
         long seed = mutant.firstCaught(4_000).orElseThrow().seed();
-        SystemUnderTest system = new ElectionSystem(mutant.removed());
+        SystemUnderTest system = new ElectionSystem(mutant.removed()).withoutEarlyChecks();
         return new Failing(
                 name,
                 system,

@@ -143,11 +143,13 @@ class ShrinkerTest {
     void propertyMustBeNamedOnlyIfThereAreSeveralFindings() {
         RunFile several = RunFile.of(FailingRuns.bundled("a-torn-write-takes-the-vote-along"));
         assertThatThrownBy(() -> new Shrinker(several).shrink())
-                .hasMessage("this run breaks several properties; choose one with --property: one-leader-at-a-time,"
-                        + " one-leader-per-term");
+                .hasMessage(
+                        "this run breaks several properties; choose one with --property: one-vote-per-term, one-leader-at-a-time,"
+                                + " one-leader-per-term");
         assertThatThrownBy(() -> new Shrinker(several).withProperty("one-view").shrink())
-                .hasMessage("in this run one-view is not broken; broken properties: one-leader-at-a-time,"
-                        + " one-leader-per-term");
+                .hasMessage(
+                        "in this run one-view is not broken; broken properties: one-vote-per-term, one-leader-at-a-time,"
+                                + " one-leader-per-term");
         RunFile found = RunFile.of(FailingRuns.bundled("a-partition-makes-two-leaders"));
         int[] left = {60};
         Shrinker.Result result =

@@ -57,7 +57,7 @@ class ShrunkMutantsTest {
             return;
         }
         long seed = mutant.firstCaught(4_000).orElseThrow().seed();
-        SystemUnderTest system = new ElectionSystem(mutant.removed());
+        SystemUnderTest system = new ElectionSystem(mutant.removed()).withoutEarlyChecks();
         ScenarioRun.Outcome outcome = new ScenarioRun(system, mutant.schedules().scenario(seed)).run();
         long[] tried = {0};
         Shrinker.Result result = new Shrinker(system, RunFile.of(outcome))

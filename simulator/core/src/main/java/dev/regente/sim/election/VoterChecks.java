@@ -1,26 +1,23 @@
-package dev.regente.kit;
+package dev.regente.sim.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.confirmation.NonVoting;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
-import dev.regente.sim.property.Assumptions;
-import dev.regente.sim.property.LeaderView;
-import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.LibrarySettings;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Scenario;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Checks what each single voter owes the others, from its messages and its disk. The guarantees break only when a majority is misled
@@ -44,24 +41,33 @@ final class VoterChecks implements Checker {
     /** A peer has told an empty disk that it knows another one. */
     private record Warning(long disk, NodeId from) {}
 
+    private record Report(String property, NodeId node) {}
+
     private final long leaseNanos;
     private final long restartLeaseNanos;
-    private final boolean hasFixedMembers;
     private final Map<NodeId, Vote> votes = new HashMap<>();
     private final Map<NodeId, Vote> acknowledged = new HashMap<>();
     private final Map<NodeId, Lease> leases = new HashMap<>();
+    /** When each heartbeat arrived that is not acknowledged yet. */
     private final Map<Heartbeat, Long> arrivals = new HashMap<>();
     /** The last term that each leader has released. It then leads in no earlier term either. */
     private final Map<NodeId, Long> releasedTerms = new HashMap<>();
 
     private final Map<NodeId, Long> disks = new HashMap<>();
     private final Set<Warning> warnings = new HashSet<>();
-    private Assumptions assumptions;
+    private final Set<String> checked =
+            new TreeSet<>(Set.of(PropertyType.VOTE_IS_DURABLE.key(), PropertyType.ONE_VOTE_PER_TERM.key()));
+    private final Set<Report> reports = new HashSet<>();
 
     VoterChecks(Scenario scenario) {
-        this.hasFixedMembers = !scenario.changesMembers();
         this.leaseNanos = computeOwnLease(scenario, scenario.cluster().leaseNanos());
         this.restartLeaseNanos = computeOwnLease(scenario, scenario.cluster().restartLeaseNanos());
+        if (leaseNanos > 0) {
+            checked.add(PropertyType.LEASE_IS_RESPECTED.key());
+        }
+        if (!scenario.changesMembers()) {
+            checked.add(PropertyType.LOST_DISK_IS_SILENT.key());
+        }
     }
 
     private static long computeOwnLease(Scenario scenario, long lease) {
@@ -72,42 +78,38 @@ final class VoterChecks implements Checker {
                 : 0;
     }
 
-    /** Makes a failure a mere finding once the run has broken what the guarantees assume of the disks. */
-    void assume(Assumptions ofRun) {
-        assumptions = ofRun;
-    }
-
     @Override
     public Set<String> checkedProperties() {
-        return Set.of("vote-is-durable", "one-vote-per-term", "lease-is-respected", "lost-disk-is-silent");
+        return checked;
     }
 
+    /** Reports each voter once, because it may repeat its mistake with every heartbeat. */
     private void report(World world, String property, NodeId node, String detail) {
-        String broken = assumptions.describeFirstBroken(Set.of(Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS));
-        if (broken == null) {
+        if (checked.contains(property) && reports.add(new Report(property, node))) {
             world.violation(property, node, detail);
-        } else {
-            world.finding(property, node, detail + " (outside the assumptions: " + broken + ")");
         }
     }
 
     @Override
     public void after(Occurrence o, World world) {
-        if (o.kind() == Occurrence.Kind.DISK && o.detail().matches("(loses its disk|disk returns).*")) {
+        if (o.change() == Occurrence.Change.DISK_LOST || o.change() == Occurrence.Change.DISK_RESTORED) {
             forgetVoteThatCannotCount(o.node(), world);
         } else if (o.event() instanceof Event.Asked<?> asked && asked.ask() instanceof ElectionAsk.Replace) {
             disks.remove(o.node());
         } else if (takesNoticeForLostDisk(o, world)) {
             disks.remove(o.node());
             world.finding(
-                    "lost-disk-is-silent", o.node(), "outside the assumptions: a notice for the lost disk came first");
+                    PropertyType.LOST_DISK_IS_SILENT.key(),
+                    o.node(),
+                    "outside the assumptions: a notice for the lost disk came first");
         }
-        if (o.message() instanceof ElectionMessage message
+        if (o.kind() == Occurrence.Kind.RECEIVED
+                && o.message() instanceof ElectionMessage message
                 && message.body() instanceof ElectionMessage.Heartbeat beat) {
             arrivals.putIfAbsent(new Heartbeat(o.node(), o.from(), beat.stampNanos()), world.now());
         }
         for (Occurrence.Sent sent : o.sent()) {
-            ElectionMessage.Body body = ((ElectionMessage) sent.message()).body();
+            ElectionMessage.Body body = sent.message() instanceof ElectionMessage message ? message.body() : null;
             if (body instanceof ElectionMessage.Vote request) {
                 checkDurable(o.node(), request.term(), world);
             } else if (body instanceof ElectionMessage.VoteGranted granted) {
@@ -128,15 +130,17 @@ final class VoterChecks implements Checker {
 
     /** The stated exception: the empty disk hears of an old copy before the sender has said that it knows another disk. */
     private boolean takesNoticeForLostDisk(Occurrence o, World world) {
-        if (!(o.message() instanceof ElectionMessage message) || o.kind() != Occurrence.Kind.RECEIVED) {
+        if (!(o.message() instanceof ElectionMessage message)
+                || o.kind() != Occurrence.Kind.RECEIVED
+                || !checked.contains(PropertyType.LOST_DISK_IS_SILENT.key())) {
             return false;
         }
         long disk = world.disk(o.node()).identity();
         if (disks.getOrDefault(o.node(), disk) == disk) {
             return false;
         }
-        NonVoting why =
-                world.kernel(o.node(), LeaderView.PART, ElectionKernel.class).findObstacle();
+        NonVoting why = world.kernel(o.node(), ElectionProgram.PART, ElectionKernel.class)
+                .findObstacle();
         if (why != null && why.cause() == NonVoting.Cause.UNKNOWN) {
             why.nodes().forEach(each -> warnings.add(new Warning(disk, each)));
         }
@@ -146,10 +150,9 @@ final class VoterChecks implements Checker {
     }
 
     private static long readPromisedTerm(NodeId node, World world) {
-        List<Value> records = world.disk(node).durable(LeaderView.PART, TermRecord.STORE);
-        return records.isEmpty()
-                ? 0
-                : TermRecord.fromValue(records.get(records.size() - 1)).promisedTerm();
+        return DiskAssumptions.readRecord(node, world)
+                .map(TermRecord::promisedTerm)
+                .orElse(0L);
     }
 
     /**
@@ -165,14 +168,19 @@ final class VoterChecks implements Checker {
 
     private void checkDurable(NodeId node, long term, World world) {
         if (readPromisedTerm(node, world) < term) {
-            report(world, "vote-is-durable", node, "its vote in term " + term + " is not on its disk");
+            report(world, PropertyType.VOTE_IS_DURABLE.key(), node, "its vote in term " + term + " is not on its disk");
         }
     }
 
     private void checkVote(NodeId node, Vote vote, World world) {
         Vote before = votes.put(node, vote);
         if (before != null && vote.term() <= before.term() && !vote.equals(before)) {
-            report(world, "one-vote-per-term", node, vote + " after " + before);
+            report(
+                    world,
+                    PropertyType.ONE_VOTE_PER_TERM.key(),
+                    node,
+                    "supports " + vote.candidate() + " in term " + vote.term() + " after " + before.candidate()
+                            + " in term " + before.term());
         }
     }
 
@@ -184,7 +192,7 @@ final class VoterChecks implements Checker {
                 && releasedTerms.getOrDefault(lease.leader(), 0L) < lease.term()) {
             report(
                     world,
-                    "lease-is-respected",
+                    PropertyType.LEASE_IS_RESPECTED.key(),
                     node,
                     "supports " + supported + " during the lease of " + lease.leader());
         }
@@ -192,8 +200,12 @@ final class VoterChecks implements Checker {
 
     private void checkDisk(NodeId node, World world) {
         long identity = world.disk(node).identity();
-        if (hasFixedMembers && disks.computeIfAbsent(node, first -> identity) != identity) {
-            report(world, "lost-disk-is-silent", node, "votes with another disk, which no operator has accepted");
+        if (disks.computeIfAbsent(node, first -> identity) != identity) {
+            report(
+                    world,
+                    PropertyType.LOST_DISK_IS_SILENT.key(),
+                    node,
+                    "votes with another disk, which no operator has accepted");
         }
     }
 
@@ -201,7 +213,7 @@ final class VoterChecks implements Checker {
         acknowledged.put(node, new Vote(ack.term(), leader));
         // an acknowledgement counts as a vote for the winner, whose repeated request may still be granted
         votes.merge(node, new Vote(ack.term(), leader), (before, now) -> now.term() >= before.term() ? now : before);
-        Long arrived = arrivals.get(new Heartbeat(node, leader, ack.stampNanos()));
+        Long arrived = arrivals.remove(new Heartbeat(node, leader, ack.stampNanos()));
         if (arrived != null) { // the heartbeats of an initial leader arrive before the checks begin
             Lease earlier = leases.get(node);
             boolean isRenewal = earlier != null && earlier.leader().equals(leader) && earlier.term() == ack.term();

@@ -1,4 +1,4 @@
-package dev.regente.kit;
+package dev.regente.sim.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Event;
@@ -11,7 +11,7 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
-import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Scenario;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,20 +32,24 @@ final class ProgressChecks implements Checker {
 
     private final Map<Route, Integer> boots = new HashMap<>();
     private final Map<NodeId, Long> unfinishedWrites = new HashMap<>();
-    private final boolean hasFixedMembers;
+    private final boolean checksLaps;
 
     ProgressChecks(Scenario scenario) {
-        this.hasFixedMembers = !scenario.changesMembers();
+        this.checksLaps = scenario.cluster().algorithm().equals("ring") && !scenario.changesMembers();
     }
 
     @Override
     public Set<String> checkedProperties() {
-        return Set.of("no-endless-wait", "new-lap-goes-on");
+        return checksLaps
+                ? Set.of(PropertyType.NO_ENDLESS_WAIT.key(), PropertyType.NEW_LAP_GOES_ON.key())
+                : Set.of(PropertyType.NO_ENDLESS_WAIT.key());
     }
 
     @Override
     public void after(Occurrence o, World world) {
-        if (o.event() == null || !(world.kernel(o.node(), LeaderView.PART) instanceof ElectionKernel kernel)) {
+        if (o.event() == null
+                || !ElectionProgram.PART.equals(o.part())
+                || !(world.kernel(o.node(), ElectionProgram.PART) instanceof ElectionKernel kernel)) {
             return;
         }
         if (o.event() instanceof Event.Durable<?> done) {
@@ -54,10 +58,13 @@ final class ProgressChecks implements Checker {
         o.written().forEach(write -> unfinishedWrites.put(o.node(), write.ticket()));
         if (kernel.whyIneligible() == null
                 && !unfinishedWrites.containsKey(o.node())
-                && ((Simulation) world).timers(o.node(), LeaderView.PART).isEmpty()) {
-            world.violation("no-endless-wait", o.node(), "no timer runs, so only a message can make this node act");
+                && ((Simulation) world).timers(o.node(), ElectionProgram.PART).isEmpty()) {
+            world.violation(
+                    PropertyType.NO_ENDLESS_WAIT.key(),
+                    o.node(),
+                    "no timer runs, so only a message can make this node act");
         }
-        if (hasFixedMembers && o.message() instanceof ElectionMessage message && message.body() instanceof Lap lap) {
+        if (checksLaps && o.message() instanceof ElectionMessage message && message.body() instanceof Lap lap) {
             checkLap(o, lap, world);
         }
     }
@@ -75,7 +82,10 @@ final class ProgressChecks implements Checker {
                 && !route.initiator().equals(o.node())
                 && !isForwardedOrRefused
                 && o.explanations().isEmpty()) {
-            world.violation("new-lap-goes-on", o.node(), "drops " + lap.id() + " without a reason");
+            world.violation(
+                    PropertyType.NEW_LAP_GOES_ON.key(),
+                    o.node(),
+                    "drops the first lap of the restarted node " + route.initiator() + " without a reason");
         }
     }
 }

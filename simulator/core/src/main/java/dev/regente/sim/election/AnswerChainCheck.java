@@ -1,4 +1,4 @@
-package dev.regente.kit;
+package dev.regente.sim.election;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
@@ -6,6 +6,7 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.PropertyType;
 import dev.regente.sim.scenario.Scenario;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,35 +15,41 @@ import java.util.Set;
 
 /**
  * Checks {@code answers-end}: a chain of messages, each sent in answer to the one before, ends after a few laps of the ring. Unlike
- * {@link MessageBound}, this notices two nodes that answer each other for ever even on a slow network.
+ * {@link MessageBoundCheck}, this notices two nodes that answer each other for ever even on a slow network.
  */
-final class AnswerChains implements Checker {
+final class AnswerChainCheck implements Checker {
     private record Adoption(NodeId node, ElectionNotice.MembersChanged list) {}
 
     private final Set<Adoption> adoptions = new HashSet<>();
     private final int longest;
-    /** For each message that is an answer, by its number: how many messages came before it in its chain. */
+    /** For each answer that is under way, by its number: how many messages came before it in its chain. */
     private final Map<Long, Integer> lengths = new HashMap<>();
 
-    AnswerChains(Scenario scenario) {
+    AnswerChainCheck(Scenario scenario) {
         this.longest = 10 + 3 * scenario.cluster().ids().size();
     }
 
     @Override
     public Set<String> checkedProperties() {
-        return Set.of("answers-end");
+        return Set.of(PropertyType.ANSWERS_END.key());
     }
 
     @Override
     public void after(Occurrence o, World world) {
-        if (o.kind() != Occurrence.Kind.RECEIVED || o.sent().isEmpty()) {
+        if (o.kind() != Occurrence.Kind.RECEIVED) {
             return;
         }
-        int length = recordFirstAdoption(o) ? 1 : lengths.getOrDefault(o.messageNumber(), 0) + 1;
+        Integer before = lengths.remove(o.messageNumber());
+        if (o.sent().isEmpty()) {
+            return;
+        }
+        int length = recordFirstAdoption(o) || before == null ? 1 : before + 1;
         o.sent().forEach(sent -> lengths.put(sent.number(), length));
-        if (length > longest) {
+        if (length == longest + 1) {
             world.violation(
-                    "answers-end", o.node(), "answers " + o.messageType() + " in a chain of " + length + " messages");
+                    PropertyType.ANSWERS_END.key(),
+                    o.node(),
+                    "answers " + o.messageType() + " in a chain of " + length + " messages");
         }
     }
 
