@@ -2,7 +2,6 @@ package dev.regente.sales.log;
 
 import dev.regente.election.Attachment;
 import dev.regente.election.Election;
-import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionConfig;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.Leadership;
@@ -32,7 +31,7 @@ import java.util.function.Supplier;
 /**
  * The base class of the two implementations of {@link SalesLog}, {@link ReplicatedLog} and {@link SharedLog}. It
  * connects the log to the election, and keeps what the nodes report to each other: their HTTP addresses, their last log
- * indexes, and why they cannot lead. Call {@link #attachTo}, {@link #connectToElection}, {@link #onElectionStarted} and
+ * indexes, and why they cannot lead. Call {@link #createContact}, {@link #connectToElection}, {@link #onElectionStarted} and
  * {@link #close} in that order.
  */
 public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
@@ -64,16 +63,16 @@ public abstract class AbstractSalesLog implements SalesLog, AutoCloseable {
     }
 
     /**
-     * Attaches this log's kernels to an election that is being built.
+     * Creates the attachment through which the nodes report to each other.
      *
      * @param ownHttp this node's advertised HTTP address
      */
-    public ElectionBuilder attachTo(ElectionBuilder builder, URI ownHttp) {
+    public Attachment<?> createContact(URI ownHttp) {
         http.put(self, ownHttp);
         contact = Attachment.of("contact", new PeerMessagingKernel(ownHttp.toString(), process), new PeerMessageCodec())
                 .followsMembers(MemberChanges.IGNORED)
                 .listener(this::onContactNotice);
-        return builder.attach(contact);
+        return contact;
     }
 
     /** Gives this log its election. Before this call the log knows no leader, and refuses all requests. */
