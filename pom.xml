@@ -273,6 +273,18 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>1.28.0</version>
+        <exclusions>
+          <!-- for kinds of archives other than zip and tar -->
+          <exclusion>
+            <groupId>commons-codec</groupId>
+            <artifactId>commons-codec</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <!-- otherwise a dependency of the tests chooses the version in the archives, and their lists name another -->
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>

@@ -47,6 +47,7 @@ class ArchiveReaderTest {
         put(entry, 0, name);
         put(entry, 124, String.format(Locale.ROOT, "%011o", content.length));
         put(entry, 136, "0");
+        put(entry, 257, "ustar\00000");
         put(entry, 148, " ".repeat(8) + type);
         int sum = 0;
         for (byte each : entry) {
@@ -111,7 +112,7 @@ class ArchiveReaderTest {
                 tar("./Link.java", '2', new byte[0]),
                 tar("././@LongLink", 'L', (deep + "Gnu.java\0").getBytes(UTF_8)),
                 tar("cut", '0', SOURCE),
-                tar("PaxHeader", 'x', "21 path=João/Pax.java\n".getBytes(UTF_8)),
+                tar("PaxHeader", 'x', "23 path=João/Pax.java\n".getBytes(UTF_8)),
                 tar("cut", '0', SOURCE),
                 tar("./report.pdf", '0', new byte[700]),
                 tar("./._Ring.java", '0', SOURCE),
@@ -133,6 +134,27 @@ class ArchiveReaderTest {
                 .hasMessage("t.tgz is incomplete: the archive ends too early");
         assertThatThrownBy(() -> sources("t.tgz", gzip(SOURCE))).hasMessageStartingWith("t.tgz cannot be unpacked");
         assertThatThrownBy(() -> sources("t.tgz", SOURCE)).hasMessageStartingWith("t.tgz is not a tar file");
+    }
+
+    @Test
+    void tarThatIsCutOffOrHasEndlessHeadersIsRefused() {
+        byte[] one = tar("Ring.java", '0', SOURCE);
+        byte[][] names = new byte[20_000][];
+        Arrays.fill(names, tar("././@LongLink", 'L', SOURCE));
+
+        assertThatThrownBy(() -> sources("t.tgz", gzip(one, Arrays.copyOf(one, 300))))
+                .hasMessageStartingWith("t.tgz cannot be unpacked");
+        assertThatThrownBy(() -> sources("t.tgz", gzip(Arrays.copyOf(one, 515))))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("Truncated");
+        assertThatThrownBy(() -> sources("t.tgz", gzip(names))).hasMessageStartingWith("t.tgz cannot be unpacked");
+        assertThatThrownBy(() -> sources("t.tgz", gzip(tar("././@LongLink", 'L', new byte[1_000_000]), one)))
+                .hasMessageStartingWith("t.tgz cannot be unpacked");
+    }
+
+    @Test
+    void tarWithoutCompressionIsRead() throws IOException {
+        assertThat(sources("t.tar", tar("Ring.java", '0', SOURCE))).containsExactly("Ring.java");
     }
 
     @Test

@@ -18,6 +18,9 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
  * Reads the files in zip and tar archives. Each instance limits the total number of bytes that it unpacks, because a
@@ -29,7 +32,12 @@ public final class ArchiveReader {
     /** The charset of file names in zip files that Windows creates in Western Europe and Brazil. */
     private static final Charset WINDOWS_NAMES = Charset.forName("IBM850");
 
+    private static final int TAR_BLOCK = 512;
+    private static final int MAX_TAR_HEADER = 200_000;
+
     private long unpacked;
+    /** The count of unpacked bytes within which the tar header that is being read must end. The library keeps it in memory. */
+    private long endOfHeader = Long.MAX_VALUE;
 
     /** Receives the files of an archive. */
     public interface Visitor {
@@ -73,28 +81,59 @@ public final class ArchiveReader {
         };
         try {
             InputStream in = new BufferedInputStream(content);
-            in.mark(TarReader.BLOCK);
-            byte[] firstBlock = in.readNBytes(TarReader.BLOCK);
+            in.mark(TAR_BLOCK);
+            byte[] firstBlock = in.readNBytes(TAR_BLOCK);
             in.reset();
             if (firstBlock.length > 1 && firstBlock[0] == 0x1f && firstBlock[1] == (byte) 0x8b) {
                 try (InputStream plain = new GZIPInputStream(in)) {
-                    TarReader.read(limitSize(name, plain), normalizing);
+                    readTar(name, plain, normalizing);
                 }
-            } else if (TarReader.isHeader(firstBlock)) {
-                TarReader.read(limitSize(name, in), normalizing);
+            } else if (TarArchiveInputStream.matches(firstBlock, firstBlock.length)) {
+                readTar(name, in, normalizing);
             } else {
                 readZip(name, in, normalizing);
             }
         } catch (EOFException e) {
             throw new IOException(name + " is incomplete: the archive ends too early", e);
         } catch (ZipException | IllegalArgumentException e) {
-            // IllegalArgumentException means that an entry name is flagged as UTF-8 but is not valid UTF-8.
+            // IllegalArgumentException means that a tar header is damaged, or that an entry name is flagged as UTF-8
+            // but is not valid UTF-8.
             if (!String.valueOf(e.getMessage()).matches("zip (END header not found|file is empty)")) {
                 throw new IOException(name + " cannot be unpacked: " + e.getMessage(), e);
             }
         }
         if (files[0] == 0) {
             throw new IOException(name + " is not a " + (isTar(name) ? "tar" : "zip") + " file, or is empty");
+        }
+    }
+
+    /** Reads the regular files of a tar archive. Links are left out. */
+    private void readTar(String name, InputStream content, Visitor visitor) throws IOException {
+        TarArchiveInputStream tar = new TarArchiveInputStream(limitSize(name, content), "UTF-8");
+        for (TarArchiveEntry entry = readHeader(tar); entry != null; entry = readHeader(tar)) {
+            if (!entry.isCheckSumOK() || entry.isSparse()) { // the holes of a sparse file would escape the limit
+                throw new IllegalArgumentException(entry.isSparse() ? "sparse file" : "bad tar header");
+            } else if (entry.getLinkFlag() == TarConstants.LF_NORMAL
+                    || entry.getLinkFlag() == TarConstants.LF_OLDNORM) {
+                visitor.visitFile(entry.getName(), entry.getLastModifiedTime(), tar);
+            }
+            tar.transferTo(OutputStream.nullOutputStream());
+        }
+        if (tar.getBytesRead() % TAR_BLOCK != 0) { // the library takes half a header for the end
+            throw new IllegalArgumentException("bad tar header");
+        }
+    }
+
+    private TarArchiveEntry readHeader(TarArchiveInputStream tar) throws IOException {
+        endOfHeader = unpacked + MAX_TAR_HEADER;
+        try {
+            return tar.getNextEntry();
+        } catch (EOFException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        } finally {
+            endOfHeader = Long.MAX_VALUE;
         }
     }
 
@@ -158,6 +197,8 @@ public final class ArchiveReader {
                 unpacked += Math.max(0, read);
                 if (unpacked > MAX_UNPACKED) {
                     throw new IOException(name + ": the submission is larger than " + MAX_UNPACKED / 1_000_000 + " MB");
+                } else if (unpacked > endOfHeader) {
+                    throw new IllegalArgumentException("bad tar header");
                 }
                 return read;
             }
