@@ -5,9 +5,6 @@ import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -108,7 +105,8 @@ final class OptionsFileExpander {
             }
         }
         if (found.stream().anyMatch(word -> word.indexOf('\uFFFD') >= 0 || word.indexOf(0) >= 0)) {
-            throw new IllegalArgumentException(place + ": this is not UTF-8; save the file in that encoding");
+            throw new IllegalArgumentException(
+                    place + ": this is not UTF-8, but perhaps Windows-1252; save the file as UTF-8");
         }
         return found;
     }
@@ -123,22 +121,9 @@ final class OptionsFileExpander {
         if (bytes.length > MAX_BYTES) {
             throw new IllegalArgumentException("the options file " + file + " is larger than 1 MiB");
         }
-        return decode(bytes).replaceAll("(?m)^\uFEFF", "");
-    }
-
-    private static String decode(byte[] bytes) {
-        // Windows PowerShell writes UTF-16 with a byte order mark.
-        String start = new String(bytes, 0, Math.min(2, bytes.length), StandardCharsets.ISO_8859_1);
-        if (start.equals("\u00FF\u00FE") || start.equals("\u00FE\u00FF")) {
-            return new String(bytes, StandardCharsets.UTF_16);
-        }
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return new String(bytes, Charset.defaultCharset());
-        }
+        // Windows PowerShell writes UTF-16, with a byte order mark. Its bytes never occur in UTF-8.
+        boolean isUtf16 = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE;
+        return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+                .replaceAll("(?m)^\uFEFF", "");
     }
 }

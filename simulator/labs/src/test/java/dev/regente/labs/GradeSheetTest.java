@@ -13,7 +13,7 @@ import dev.regente.labs.source.UnusableSubmissionException;
 import dev.regente.labs.submission.LatePolicy;
 import dev.regente.labs.submission.Submission;
 import dev.regente.labs.text.LocalizedTexts;
-import dev.regente.labs.text.PlainText;
+import dev.regente.sim.files.UnicodeText;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -53,12 +53,22 @@ class GradeSheetTest {
         return new Grade(new Submission(id, name, List.of(), penalty > 0, penalty), verdicts, null, true, List.of());
     }
 
+    @Test
+    void sheetInAnotherEncodingIsRefusedInTheTeachersLanguage() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("sheet.csv"), "Nome;Nota\nJoão;\n", Charset.forName("windows-1252"));
+
+        assertThatThrownBy(() -> GradeSheet.read(file, null, null, new LocalizedTexts(true)))
+                .hasMessageEndingWith(
+                        "sheet.csv não está em UTF-8, mas talvez em Windows-1252; salve o arquivo como UTF-8");
+    }
+
     private String fill(String sheet, String column, Grade... grades) throws IOException {
         Path file = directory.resolve("sheet.csv");
-        Files.write(file, sheet.getBytes(Charset.forName("windows-1252")));
+        Files.writeString(file, sheet);
         Path filled = directory.resolve("filled.csv");
         GradeSheet.read(file, column, outOf, WORDS).writeWithGrades(filled, Course.lab("ring"), List.of(grades));
-        return PlainText.decode(Files.readAllBytes(filled)).replace("\r\n", "\n");
+        return UnicodeText.decode("filled", Files.readAllBytes(filled)).replace("\r\n", "\n");
     }
 
     @Test

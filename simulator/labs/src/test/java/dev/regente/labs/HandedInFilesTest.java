@@ -154,19 +154,33 @@ class HandedInFilesTest {
     }
 
     @Test
+    void otherEncodingIsNamedUnlessTheFileIsAScriptBesideJava() throws IOException {
+        Charset windows = Charset.forName("windows-1252");
+        Files.writeString(directory.resolve("ring.py"), "# ação", windows);
+        assertThatThrownBy(() -> SubmissionSources.of(List.of(directory)))
+                .hasMessage("ring.py is not in UTF-8, but perhaps in Windows-1252; save it as UTF-8");
+
+        Files.writeString(directory.resolve("Ring.java"), "// ação");
+        assertThat(SubmissionSources.of(List.of(directory)).allFiles()).hasSize(1);
+
+        Files.writeString(directory.resolve("Ring.java"), "// ação", windows);
+        assertThatThrownBy(() -> SubmissionSources.of(List.of(directory)))
+                .hasMessageStartingWith("Ring.java is not in UTF-8");
+    }
+
+    @Test
     void textsOfAllEditorsAreRead() throws IOException {
         String text = "class Ring { String s = \"ação\"; }";
         Map<String, byte[]> files = new TreeMap<>();
         files.put("a.java", text.getBytes(StandardCharsets.UTF_8));
         files.put("b.java", ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8));
-        files.put("c.java", text.getBytes(Charset.forName("windows-1252")));
         files.put("d.java", text.getBytes(StandardCharsets.UTF_16));
         files.put("e.java", ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE));
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Files.write(directory.resolve(file.getKey()), file.getValue());
         }
         assertThat(SubmissionSources.of(List.of(directory)).javaFiles())
-                .hasSize(5)
+                .hasSize(4)
                 .extracting(JavaSource::text)
                 .containsOnly(text);
     }

@@ -8,6 +8,7 @@ import dev.regente.labs.definition.Lab;
 import dev.regente.labs.submission.Submission;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.labs.text.PlainText;
+import dev.regente.sim.files.UnicodeText;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigDecimal;
@@ -73,7 +74,7 @@ public final class GradeSheet {
         this.outOf = outOf;
         this.texts = texts;
         this.lastModified = Files.getLastModifiedTime(file).toInstant();
-        String content = PlainText.decode(Files.readAllBytes(file));
+        String content = decode(file, texts);
         this.separator = detectSeparator(content);
         try (CsvReader<CsvRecord> reader = CsvReader.builder()
                 .fieldSeparator(separator)
@@ -108,6 +109,15 @@ public final class GradeSheet {
             if (isStudent && maxGrade != null && !SCALE.matcher(maxGrade).matches()) {
                 throw new IllegalArgumentException(texts.format("sheet-maximum", file, maxGrade));
             }
+        }
+    }
+
+    private static String decode(Path file, LocalizedTexts texts) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        try {
+            return UnicodeText.decode(file.toString(), bytes);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(texts.translate(e.getMessage()), e);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.regente.labs.source;
 
-import dev.regente.labs.text.PlainText;
+import dev.regente.sim.files.UnicodeText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,6 +25,9 @@ public final class SubmissionSources {
     private final List<JavaSource> files = new ArrayList<>();
     private final List<PythonSource> python = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
+    /** Why a Python file could not be decoded, which matters only if the submission is not in Java; otherwise null. */
+    private IOException unreadablePython;
+
     private final ArchiveReader archives = new ArchiveReader();
     private final boolean opensTar;
     private int bytes;
@@ -53,6 +56,9 @@ public final class SubmissionSources {
         SubmissionSources sources = new SubmissionSources(opensTar);
         for (Path path : paths) {
             sources.addFileOrDirectory(path);
+        }
+        if (sources.files.isEmpty() && sources.unreadablePython != null) {
+            throw sources.unreadablePython;
         }
         return sources;
     }
@@ -129,7 +135,7 @@ public final class SubmissionSources {
         } else if (files.size() == MAX_FILES) {
             throw new IOException("the submission has more than " + MAX_FILES + " Java files");
         }
-        files.add(JavaSource.of(name, PlainText.decode(text)));
+        files.add(JavaSource.of(name, UnicodeText.decode(name, text)));
     }
 
     /**
@@ -142,7 +148,11 @@ public final class SubmissionSources {
             others.add(name);
         } else {
             pythonBytes += text.length;
-            python.add(PythonSource.of(name, PlainText.decode(text)));
+            try {
+                python.add(PythonSource.of(name, UnicodeText.decode(name, text)));
+            } catch (IOException e) {
+                unreadablePython = e;
+            }
         }
     }
 

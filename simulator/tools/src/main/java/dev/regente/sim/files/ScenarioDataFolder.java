@@ -5,10 +5,6 @@ import dev.regente.sim.scenario.DataFiles;
 import dev.regente.sim.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -91,7 +87,7 @@ public final class ScenarioDataFolder implements DataFiles {
                     throw new ScenarioException(name + " has more than " + MAX_BYTES / 1_000_000
                             + " MB; keep every tenth line, or only the column that you need");
                 }
-                return checkSize(name, decode(bytes));
+                return checkSize(name, UnicodeText.decode("it", bytes));
             }
         } catch (InvalidPathException e) {
             throw new ScenarioException("\"" + name + "\" is not a valid file name");
@@ -120,21 +116,5 @@ public final class ScenarioDataFolder implements DataFiles {
             }
         }
         return text;
-    }
-
-    /**
-     * Decodes a file as UTF-16 if it starts with a UTF-16 byte order mark, and otherwise as UTF-8. Falls back to ISO
-     * 8859-1 if decoding fails.
-     */
-    static String decode(byte... bytes) {
-        int mark = bytes.length < 2 ? 0 : ((bytes[0] & 255) << 8) | (bytes[1] & 255);
-        Charset marked = mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        try {
-            String text = marked.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            return text.startsWith("\uFEFF") ? text.substring(1) : text;
-        } catch (CharacterCodingException e) {
-            // The exact encoding does not matter, because digits are the same in all single-byte encodings.
-            return new String(bytes, StandardCharsets.ISO_8859_1);
-        }
     }
 }

@@ -9,6 +9,7 @@ import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -79,7 +80,7 @@ class FilesFuzz {
     @FuzzTest
     @Timeout(60)
     void latenciesAndLinks(byte[] bytes) {
-        String text = ScenarioDataFolder.decode(bytes);
+        String text = new String(bytes, StandardCharsets.UTF_8);
         for (Runnable reading : List.<Runnable>of(
                 () -> new LinkListParser("x").parse(text),
                 () -> times(text, null, null),

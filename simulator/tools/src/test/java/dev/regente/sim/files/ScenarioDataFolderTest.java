@@ -174,10 +174,19 @@ class ScenarioDataFolderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, ''", "UTF-8, \uFEFF", "UTF-16, ''", "UTF-16LE, \uFEFF", "ISO-8859-1, ''"})
-    void anyUsualEncodingIsRead(String encoding, String mark) {
-        assertThat(ScenarioDataFolder.decode((mark + "latência_ms\n3").getBytes(Charset.forName(encoding))))
+    @CsvSource({"UTF-8, ''", "UTF-8, \uFEFF", "UTF-16, ''", "UTF-16LE, \uFEFF"})
+    void unicodeIsRead(String encoding, String mark) throws IOException {
+        assertThat(UnicodeText.decode("x", (mark + "latência_ms\n3").getBytes(Charset.forName(encoding))))
                 .isEqualTo("latência_ms\n3");
+    }
+
+    @Test
+    void otherEncodingIsNamed() throws IOException {
+        Files.writeString(folder.resolve("rtt.csv"), "latência_ms\n3", Charset.forName("windows-1252"));
+
+        assertThatThrownBy(() -> new ScenarioDataFolder(folder).times("rtt.csv", null, null))
+                .hasMessage(
+                        "rtt.csv cannot be read: it is not in UTF-8, but perhaps in Windows-1252; save it as UTF-8");
     }
 
     private ScenarioSource source(String yaml) throws IOException {
