@@ -1,5 +1,7 @@
 package dev.regente.sales.file;
 
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
 import dev.regente.sales.file.id.SaleIdGenerator;
 import dev.regente.sales.file.model.SaleDetails;
 import dev.regente.sales.file.model.SaleRow;
@@ -12,13 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Reads a CSV file of sales that the sales client or server has exported in its format for programs. Each line is one
@@ -27,7 +26,8 @@ import java.util.regex.Pattern;
  */
 public final class SalesExportReader implements Closeable {
     private static final List<String> REQUIRED = List.of("id", "date", "store", "seller", "amount", "voided");
-    private static final Pattern FIELD = Pattern.compile("\\G(?:\"((?:[^\"]++|\"\")*+)\"|([^\",]*+))(,|\\z)");
+    /** It gets one line at a time, so that a stray quote cannot swallow the next. */
+    private static final CsvReader.CsvReaderBuilder CSV = CsvReader.builder().allowUnclosedQuote(false);
 
     /** The maximum line length in characters, which is several times that of any exported line. */
     private static final int MAX_LINE = 8192;
@@ -89,15 +89,13 @@ public final class SalesExportReader implements Closeable {
     }
 
     private List<String> splitIntoFields(String text) throws NotAnExportException {
-        List<String> fields = new ArrayList<>();
-        Matcher field = FIELD.matcher(text);
-        do {
-            requireExportFormat(field.find());
-            String plain =
-                    field.group(1) == null ? field.group(2) : field.group(1).replace("\"\"", "\"");
-            fields.add(CsvEscaper.unescape(plain, false));
-        } while (!field.group(3).isEmpty());
-        return fields;
+        try {
+            return CSV.ofSingleCsvRecord(text).getFields().stream()
+                    .map(field -> CsvEscaper.unescape(field, false))
+                    .toList();
+        } catch (CsvParseException e) {
+            throw new NotAnExportException(line);
+        }
     }
 
     private Entry parseLine(String text) throws NotAnExportException {

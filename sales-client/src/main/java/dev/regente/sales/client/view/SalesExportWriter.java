@@ -1,12 +1,15 @@
 package dev.regente.sales.client.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.LineDelimiter;
 import dev.regente.sales.file.text.CsvEscaper;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,14 +83,16 @@ public abstract class SalesExportWriter implements Closeable {
         private static final int SELLER = FIELDS.indexOf("seller");
         private static final int AMOUNT = FIELDS.indexOf("amount");
 
-        private final BufferedWriter out;
+        private final CsvWriter out;
         private final boolean spreadsheet;
 
-        CsvFile(BufferedWriter out, List<String> names, boolean spreadsheet) throws IOException {
-            this.out = out;
+        CsvFile(BufferedWriter file, List<String> names, boolean spreadsheet) throws IOException {
             this.spreadsheet = spreadsheet;
-            out.write(spreadsheet ? "\uFEFF" : "");
-            writeRow(names);
+            file.write(spreadsheet ? "\uFEFF" : "");
+            out = CsvEscaper.createFormat(spreadsheet, AMOUNT)
+                    .lineDelimiter(spreadsheet ? LineDelimiter.CRLF : LineDelimiter.LF)
+                    .build(file);
+            out.writeRecord(names);
         }
 
         @Override
@@ -103,17 +108,14 @@ public abstract class SalesExportWriter implements Closeable {
                     written.add(
                             spreadsheet ? text.replaceFirst("(\\d{3})(\\d{3})(\\d{3})(\\d{2})", "$1.$2.$3-$4") : text);
                 } else {
-                    written.add(
-                            spreadsheet
-                                    ? CsvEscaper.formatSemicolonSeparatedField(text)
-                                    : CsvEscaper.formatCommaSeparatedField(text));
+                    written.add(CsvEscaper.escape(text, spreadsheet));
                 }
             }
-            writeRow(written);
-        }
-
-        private void writeRow(List<String> cells) throws IOException {
-            out.write(String.join(spreadsheet ? ";" : ",", cells) + (spreadsheet ? "\r\n" : "\n"));
+            try {
+                out.writeRecord(written);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
         }
 
         @Override

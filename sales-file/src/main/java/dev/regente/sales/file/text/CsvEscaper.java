@@ -1,11 +1,12 @@
 package dev.regente.sales.file.text;
 
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.QuoteStrategy;
 import java.util.regex.Pattern;
 
 /**
- * Formats the fields of a CSV file. A field that contains a separator is quoted, and quotes inside it are doubled. An
- * apostrophe is put before text that a spreadsheet would run as a formula. The sales server escapes its CSV exports in
- * the same way.
+ * Keeps text from running as a formula when a spreadsheet opens a CSV export of the sales client or server: an apostrophe is
+ * put before it.
  */
 public final class CsvEscaper {
     /**
@@ -26,20 +27,19 @@ public final class CsvEscaper {
 
     private CsvEscaper() {}
 
-    /** Escapes and quotes a text for use as a field of a comma-separated line. */
-    public static String formatCommaSeparatedField(String text) {
-        String escaped = FORMULA.matcher(text).replaceAll("$1'$2");
-        return quoteIfNeeded(escaped, escaped.indexOf(',') >= 0);
+    /** Returns the text with an apostrophe before each formula, for a line with semicolons or with commas. */
+    public static String escape(String text, boolean semicolons) {
+        return (semicolons ? ANY_FORMULA : FORMULA).matcher(text).replaceAll("$1'$2");
     }
 
-    /** Escapes and quotes a text for use as a field of a semicolon-separated line. */
-    public static String formatSemicolonSeparatedField(String text) {
-        String escaped = ANY_FORMULA.matcher(text).replaceAll("$1'$2");
-        return quoteIfNeeded(escaped, escaped.indexOf(';') >= 0 || escaped.indexOf(',') >= 0);
-    }
-
-    private static String quoteIfNeeded(String text, boolean holdsSeparator) {
-        return holdsSeparator || text.indexOf('"') >= 0 ? '"' + text.replace("\"", "\"\"") + '"' : text;
+    /** Returns the format of an export. Text with a comma is quoted even between semicolons, but an amount never is. */
+    public static CsvWriter.CsvWriterBuilder createFormat(boolean semicolons, int amountColumn) {
+        return CsvWriter.builder().fieldSeparator(semicolons ? ';' : ',').quoteStrategy(new QuoteStrategy() {
+            @Override
+            public boolean quoteValue(int line, int column, String value) {
+                return column != amountColumn && value.contains(",");
+            }
+        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.regente.sales.http.api;
 
+import de.siegmar.fastcsv.writer.CsvWriter;
 import dev.regente.sales.database.SaleFilter;
 import dev.regente.sales.database.SalesDataReader;
 import dev.regente.sales.database.SalesView;
@@ -13,12 +14,14 @@ import dev.regente.sales.file.text.CsvEscaper;
 import dev.regente.sales.http.exchange.ClientExchange;
 import dev.regente.sales.http.exchange.Problem;
 import dev.regente.sales.http.node.RouteContext;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 
 /**
  * Sends sales to an HTTP client as a CSV file of any length. It reads and sends 1,000 sales at a time, and no thread is
@@ -36,23 +39,20 @@ final class SalesCsvWriter {
     /** The format of the file. */
     enum Form {
         /** The format for programs, with commas as separators and with decimal points. */
-        PROGRAMS(",", "", COLUMNS),
+        PROGRAMS("", COLUMNS),
         /**
          * The format for spreadsheets that use decimal commas, as Portuguese ones do. Spreadsheets need a byte order
          * mark to recognize UTF-8.
          */
         SPREADSHEET(
-                ";",
                 "\uFEFF",
                 "id;data;loja;nome_da_loja;rede;vendedor;nome_do_vendedor;valor;produto;observação;cancelada;motivo"
                         + ";pagamento;cliente;original;moeda");
 
-        private final String separator;
         private final String byteOrderMark;
         private final String columns;
 
-        Form(String separator, String byteOrderMark, String columns) {
-            this.separator = separator;
+        Form(String byteOrderMark, String columns) {
             this.byteOrderMark = byteOrderMark;
             this.columns = columns;
         }
@@ -108,10 +108,13 @@ final class SalesCsvWriter {
 
     private void writePage(SaleFilter filter, boolean first) {
         try {
-            StringBuilder text = new StringBuilder(first ? form.byteOrderMark + form.columns + "\r\n" : "");
+            StringWriter text = new StringWriter().append(first ? form.byteOrderMark + form.columns + "\r\n" : "");
+            CsvWriter csv = CsvEscaper.createFormat(form == Form.SPREADSHEET, AMOUNT_COLUMN)
+                    .bufferSize(0)
+                    .build(text);
             List<SalesView.ListedSale> page = data.read(view -> {
                 List<SalesView.ListedSale> found = view.listSales(filter, PAGE_SIZE);
-                found.forEach(listed -> appendRow(text, listed.sale(), view));
+                found.forEach(listed -> csv.writeRecord(createRow(listed.sale(), view)));
                 return found;
             });
             boolean last = page.size() < PAGE_SIZE;
@@ -132,7 +135,7 @@ final class SalesCsvWriter {
         }
     }
 
-    private void appendRow(StringBuilder text, Sale sale, SalesView view) {
+    private List<String> createRow(Sale sale, SalesView view) {
         Store store =
                 stores.computeIfAbsent(sale.store(), id -> view.findStore(id).orElseThrow());
         List<String> fields = List.of(
@@ -154,17 +157,11 @@ final class SalesCsvWriter {
                 sale.details().customer(),
                 sale.details().original(),
                 currency);
-        for (int i = 0; i < fields.size(); i++) {
-            text.append(i == 0 ? "" : form.separator)
-                    .append(i == AMOUNT_COLUMN ? formatAmount(fields.get(i)) : escapeField(fields.get(i)));
-        }
-        text.append("\r\n");
-    }
-
-    private String escapeField(String text) {
-        return form == Form.SPREADSHEET
-                ? CsvEscaper.formatSemicolonSeparatedField(text)
-                : CsvEscaper.formatCommaSeparatedField(text);
+        return IntStream.range(0, fields.size())
+                .mapToObj(i -> i == AMOUNT_COLUMN
+                        ? formatAmount(fields.get(i))
+                        : CsvEscaper.escape(fields.get(i), form == Form.SPREADSHEET))
+                .toList();
     }
 
     /**

@@ -2,6 +2,9 @@ package dev.regente.sim.stats;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.LineDelimiter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -80,16 +83,18 @@ public final class ResultTable {
      * prefixed with an apostrophe.
      */
     public static String formatCsvLine(List<?> values) {
-        return values.stream().map(ResultTable::escapeCsvCell).collect(Collectors.joining(",", "", "\n"));
+        StringWriter line = new StringWriter();
+        CsvWriter.builder()
+                .lineDelimiter(LineDelimiter.LF)
+                .bufferSize(0)
+                .build(line)
+                .writeRecord(values.stream().map(ResultTable::escapeFormula).toList());
+        return line.toString();
     }
 
-    private static String escapeCsvCell(Object value) {
+    private static String escapeFormula(Object value) {
         String text = formatCell(value);
-        if (FORMULA.matcher(text).lookingAt() && !NUMBER.matcher(text).matches()) {
-            text = "'" + text;
-        }
-        boolean plain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
-        return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
+        return FORMULA.matcher(text).lookingAt() && !NUMBER.matcher(text).matches() ? "'" + text : text;
     }
 
     /** Returns one JSON object per row, each on a line. */
