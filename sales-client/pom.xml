@@ -22,6 +22,10 @@
       <artifactId>sales-file</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.regente</groupId>
+      <artifactId>election-picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -5,8 +5,6 @@ import dev.regente.kit.ProcessCluster;
 import dev.regente.sim.cli.SimCommand;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
@@ -189,7 +187,10 @@ public final class Main {
             }
             default -> {
                 return isSimRunWithoutOptions(args)
-                        ? SimCommand.runScenario(args[2], createConsoleWriter(out), createConsoleWriter(err))
+                        ? SimCommand.runScenario(
+                                args[2],
+                                new PrintWriter(out, true, out.charset()),
+                                new PrintWriter(err, true, err.charset()))
                         : parseAndExecute(args[0], rest, err);
             }
         }
@@ -204,14 +205,6 @@ public final class Main {
                 && args[1].equals("run")
                 && !args[2].startsWith("-")
                 && !args[2].startsWith("@");
-    }
-
-    /** Returns a writer that uses the encoding that {@link #setOutputEncodingProperties} has chosen. */
-    private static PrintWriter createConsoleWriter(PrintStream stream) {
-        String encoding = System.getProperty("stdout.encoding", "");
-        boolean isKnown = !encoding.isEmpty() && Charset.isSupported(encoding);
-        Charset fallback = encoding.equalsIgnoreCase("cp65001") ? StandardCharsets.UTF_8 : Charset.defaultCharset();
-        return new PrintWriter(stream, true, isKnown ? Charset.forName(encoding) : fallback);
     }
 
     /**

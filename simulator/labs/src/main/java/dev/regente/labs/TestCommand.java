@@ -133,7 +133,7 @@ final class TestCommand extends LabCommand.AbstractSubcommand {
         Lab.Test test = verdict.test();
         String name = test.name().inLanguage(texts.portuguese());
         String line = texts.format(verdict.passed() ? "passed" : "failed", test.number(), name, test.points());
-        out.println(makePrintable(Charset.forName(System.getProperty("stdout.encoding", "UTF-8")), line));
+        out.println(makePrintable(System.out.charset(), line));
         if (!verdict.passed()) {
             String seedText = Long.toString(verdict.seed());
             out.println(texts.format(

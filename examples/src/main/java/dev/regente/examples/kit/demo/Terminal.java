@@ -52,20 +52,18 @@ public record Terminal(Input lines, PrintStream out) {
     }
 
     /** Returns the terminal of this program. Arrow keys edit the line and recall earlier ones, except on Windows. */
-    @SuppressWarnings("SystemConsoleNull") // Java 22 and later also return a working console for a pipe
+    @SuppressWarnings("SystemConsoleNull") // since Java 25, a pipe or file has no console
     public static Terminal ofSystem() {
         Console console = System.console();
         if (console == null) {
-            Charset charset = Charset.forName(
-                    System.getProperty("stdout.encoding", System.getProperty("native.encoding", "UTF-8")));
-            return of(System.in, charset, new PrintStream(System.out, true, charset));
+            return of(System.in, Charset.forName(System.getProperty("stdin.encoding")), System.out);
         }
         return new Terminal(
                 createLineEditor().orElse((question, secret) -> {
                     char[] password = secret ? console.readPassword("%s", question) : null;
                     return secret ? password == null ? null : new String(password) : console.readLine("%s", question);
                 }),
-                new PrintStream(System.out, true, console.charset()));
+                System.out);
     }
 
     private static Optional<Input> createLineEditor() {

@@ -66,7 +66,7 @@ public final class SalesOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "TIME",
             defaultValue = "30s",
-            converter = OptionConverters.DurationConverter.class,
+            converter = OptionConverters.DeadlineConverter.class,
             description =
                     "How long to retry a request while no server can handle it, as during a failover (default: 30s).")
     private Duration deadline;

@@ -34,32 +34,14 @@ public final class SystemTerminal implements Terminal {
      * @param out the output to use if the terminal does not support line editing
      */
     public SystemTerminal(PrintWriter out) {
-        Charset charset = console != null
-                ? console.charset()
-                : Charset.forName(System.getProperty(
-                        "native.encoding", Charset.defaultCharset().name()));
+        Charset charset = Charset.forName(System.getProperty("stdin.encoding"));
         this.in = new BufferedReader(new InputStreamReader(System.in, charset));
         this.out = editor == null ? out : editor.getTerminal().writer();
     }
 
     /** Returns the console of the user, or null if the input is a file or pipe. */
     public static Console findConsole() {
-        return Optional.ofNullable(System.console())
-                .filter(SystemTerminal::isInteractive)
-                .orElse(null);
-    }
-
-    /**
-     * Returns whether the console is a terminal. Since Java 22 a console may also be a file or pipe, and only {@code
-     * Console.isTerminal()} can tell the difference. That method is called by reflection because older Java versions
-     * lack it.
-     */
-    private static boolean isInteractive(Console console) {
-        try {
-            return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException e) {
-            return true;
-        }
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).orElse(null);
     }
 
     private static LineReader createLineEditor() {
