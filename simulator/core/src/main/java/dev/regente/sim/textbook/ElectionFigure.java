@@ -103,7 +103,7 @@ public final class ElectionFigure {
         boolean isCrowded = width < narrowestPanel && round.arrows().size() > 2;
         List<Arrow> labelled = new RoundPanel(drawing, round, nodes, styles, width, isCrowded, rounds.isRing()).draw();
         double height = drawLegend(drawing, RoundPanel.HEIGHT + 24, width, 14);
-        return new Slide(drawing.toSvg(width, height, captions.formatHeading(round)), labelled);
+        return new Slide(drawing.toSvg(width, height, "title", captions.formatHeading(round)), labelled);
     }
 
     /**
@@ -150,7 +150,7 @@ public final class ElectionFigure {
     private String draw(Layout layout) {
         SvgWriter drawing = new SvgWriter();
         double height = drawPage(drawing, layout, true);
-        return drawing.toSvg(layout.width(), height, captions.formatTitle(rounds.name()));
+        return drawing.toSvg(layout.width(), height, "title", captions.formatTitle(rounds.name()));
     }
 
     /** Draws a figure and returns its height, which does not depend on whether the pictures in the panels are drawn. */

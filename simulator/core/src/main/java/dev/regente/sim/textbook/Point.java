@@ -37,6 +37,6 @@ record Point(double x, double y) {
 
     @Override
     public String toString() {
-        return SvgWriter.formatNumber(x) + " " + SvgWriter.formatNumber(y);
+        return SvgWriter.formatPoint(x, y);
     }
 }

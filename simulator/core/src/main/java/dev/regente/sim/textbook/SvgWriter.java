@@ -7,12 +7,18 @@ import java.util.List;
  * Builds an SVG document. It uses only plain shapes and attributes, so that presentation programs and LaTeX converters
  * can import the document unchanged.
  */
-final class SvgWriter {
+public final class SvgWriter {
+    /** The font size of a label. */
+    public static final int LABEL_SIZE = 16;
+
     static final String INK = "#1d232b";
     static final String PAPER = "#ffffff";
     static final String FAINT = "#9aa1a9";
 
     private final StringBuilder body = new StringBuilder();
+
+    /** Creates an empty drawing. Lengths are in pixels. */
+    public SvgWriter() {}
 
     /**
      * Opens an SVG group with the given attributes. {@code title} is its tooltip, or empty for none. {@link #endGroup}
@@ -28,11 +34,21 @@ final class SvgWriter {
 
     /** Draws a line along the given SVG path. {@code dashes} is the dash pattern, or empty for a solid line. */
     void drawLine(String path, String colour, double width, String dashes) {
-        body.append("<path d=\"" + path + "\" fill=\"none\"" + formatStroke(colour, width, dashes) + "/>\n");
+        drawPath(path, "fill=\"none\"" + formatStroke(colour, width, dashes));
+    }
+
+    /** Draws a thin straight line. */
+    public void drawLine(String colour, double fromX, double fromY, double toX, double toY) {
+        drawPath("M" + formatPoint(fromX, fromY) + "L" + formatPoint(toX, toY), "stroke=\"" + colour + "\"");
+    }
+
+    /** Draws an SVG path with the given attributes. */
+    public void drawPath(String path, String attributes) {
+        body.append("<path d=\"" + path + "\" " + attributes + "/>\n");
     }
 
     void fillShape(String path, String fill) {
-        body.append("<path d=\"" + path + "Z\" fill=\"" + fill + "\"/>\n");
+        drawPath(path + "Z", "fill=\"" + fill + "\"");
     }
 
     void drawCircle(Point centre, double radius, String fill, String colour, double width) {
@@ -71,19 +87,39 @@ final class SvgWriter {
                 " fill=\"" + colour + "\" font-weight=\"bold\" text-anchor=\"middle\"");
     }
 
+    /**
+     * Writes a label of the size {@link #LABEL_SIZE}, compressed if it is wider than {@code maxWidth}.
+     *
+     * @param anchor which part of the text is placed at (x, y): start, middle or end
+     * @param degrees the clockwise rotation
+     */
+    public void drawLabel(String anchor, double x, double y, int degrees, double maxWidth, String text) {
+        String turn = degrees == 0 ? "" : " rotate(" + degrees + ")";
+        String fit = estimateWidth(text, LABEL_SIZE) <= maxWidth
+                ? ""
+                : " lengthAdjust=\"spacingAndGlyphs\" textLength=\"" + formatNumber(maxWidth) + '"';
+        drawText(
+                0,
+                0,
+                text,
+                LABEL_SIZE,
+                " text-anchor=\"" + anchor + "\" transform=\"translate(" + formatPoint(x, y) + ")" + turn + '"' + fit);
+    }
+
     private void drawText(double x, double y, String text, int size, String attributes) {
         body.append("<text x=\"" + formatNumber(x) + "\" y=\"" + formatNumber(y) + "\" font-size=\"" + size + "\""
                 + attributes + ">" + escape(text) + "</text>\n");
     }
 
-    /** Returns the complete SVG document, with a white background. */
-    String toSvg(double width, double height, String title) {
+    /** Returns the complete SVG document, with a white background. It holds the text in the element {@code title} or {@code desc}. */
+    public String toSvg(double width, double height, String element, String text) {
         String w = formatNumber(width);
         String h = formatNumber(height);
         return "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"" + w + "\" height=\"" + h + "\" viewBox=\"0 0 " + w
                 + " " + h
-                + "\" font-family=\"Arial, Helvetica, 'Liberation Sans', sans-serif\">\n<title>" + escape(title)
-                + "</title>\n"
+                + "\" font-family=\"Arial, Helvetica, 'Liberation Sans', sans-serif\">\n<" + element + ">"
+                + escape(text)
+                + "</" + element + ">\n"
                 + "<rect width=\"" + w + "\" height=\"" + h + "\" fill=\"" + PAPER + "\"/>\n" + body + "</svg>\n";
     }
 
@@ -93,7 +129,7 @@ final class SvgWriter {
     }
 
     /** Estimates the width of a text in Arial, in pixels. The estimate tends to be too large rather than too small. */
-    static double estimateWidth(String text, int size) {
+    public static double estimateWidth(String text, int size) {
         double letters = 0;
         for (int i = 0; i < text.length(); i++) {
             char letter = text.charAt(i);
@@ -131,8 +167,13 @@ final class SvgWriter {
         return lines;
     }
 
+    /** Formats a point for an SVG path. */
+    public static String formatPoint(double x, double y) {
+        return formatNumber(x) + " " + formatNumber(y);
+    }
+
     /** Formats a coordinate with at most one decimal, with the same result on the JVM and in a browser. */
-    static String formatNumber(double pixels) {
+    private static String formatNumber(double pixels) {
         long tenths = Math.abs(Math.round(pixels * 10));
         return (pixels < 0 && tenths > 0 ? "-" : "") + tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10);
     }

@@ -1,6 +1,7 @@
 package dev.regente.sim.stats;
 
 import dev.regente.sim.run.RunFile;
+import dev.regente.sim.textbook.SvgWriter;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -138,12 +139,12 @@ public final class Chart {
      * @throws IllegalArgumentException if a logarithmic axis has numbers that are not above 0
      */
     public String toSvg() {
-        SvgBuilder svg = new SvgBuilder();
+        SvgWriter svg = new SvgWriter();
         double top = title.isEmpty() ? PADDING : LINE_HEIGHT + PADDING;
         double bottom = top + PLOT_HEIGHT;
         ChartScale y = ChartScale.of(computeRange(this::listYValues), logarithmicY, bottom, top);
         double labels = y.ticks().stream()
-                .mapToDouble(tick -> SvgBuilder.estimateWidth(NumberFormatting.formatPlain(tick)))
+                .mapToDouble(tick -> estimateWidth(NumberFormatting.formatPlain(tick)))
                 .max()
                 .orElse(0);
         double left = LINE_HEIGHT + PADDING + labels;
@@ -156,30 +157,36 @@ public final class Chart {
                         right - SPREAD / 2)
                 : new ChartScale(0.5, categories.size() + 0.5, false, List.of(), left, right);
         for (double tick : y.ticks()) {
-            svg.addLine("#ddd", left, y.toPixel(tick), right, y.toPixel(tick));
-            svg.addText("end", left - 5, y.toPixel(tick) + 5, 0, WIDTH, NumberFormatting.formatPlain(tick));
+            svg.drawLine("#ddd", left, y.toPixel(tick), right, y.toPixel(tick));
+            svg.drawLabel("end", left - 5, y.toPixel(tick) + 5, 0, WIDTH, NumberFormatting.formatPlain(tick));
         }
         for (double tick : x.ticks()) {
-            svg.addLine("#000", x.toPixel(tick), bottom, x.toPixel(tick), bottom + 4);
-            svg.addText("middle", x.toPixel(tick), bottom + LINE_HEIGHT, 0, WIDTH, NumberFormatting.formatPlain(tick));
+            svg.drawLine("#000", x.toPixel(tick), bottom, x.toPixel(tick), bottom + 4);
+            svg.drawLabel(
+                    "middle", x.toPixel(tick), bottom + LINE_HEIGHT, 0, WIDTH, NumberFormatting.formatPlain(tick));
         }
-        svg.addLine("#000", left, top, left, bottom);
-        svg.addLine("#000", left, bottom, right, bottom);
+        svg.drawLine("#000", left, top, left, bottom);
+        svg.drawLine("#000", left, bottom, right, bottom);
         double below =
                 bottom + LINE_HEIGHT + (categories.isEmpty() ? 0 : drawCategoryLabels(x, bottom, svg)) + LINE_HEIGHT;
-        svg.addText("middle", (left + right) / 2, below, 0, right - left, xLabel);
-        svg.addText("middle", SvgBuilder.FONT_SIZE, (top + bottom) / 2, -90, PLOT_HEIGHT, yLabel);
+        svg.drawLabel("middle", (left + right) / 2, below, 0, right - left, xLabel);
+        svg.drawLabel("middle", SvgWriter.LABEL_SIZE, (top + bottom) / 2, -90, PLOT_HEIGHT, yLabel);
         if (!title.isEmpty()) {
-            svg.addText("middle", WIDTH / 2.0, LINE_HEIGHT - 2, 0, WIDTH - PADDING, title);
+            svg.drawLabel("middle", WIDTH / 2.0, LINE_HEIGHT - 2, 0, WIDTH - PADDING, title);
         }
         double apart = computeSeriesOffset(x);
         for (int i = 0; i < series.size(); i++) {
             drawSeries(i, x, y, (i - (series.size() - 1) / 2.0) * apart, svg);
         }
-        return svg.toDocument(
+        return svg.toSvg(
                 WIDTH,
                 drawLegend(below, svg) + PADDING,
+                "desc",
                 "Regente" + (programVersion == null ? "" : " " + programVersion));
+    }
+
+    private static double estimateWidth(String label) {
+        return SvgWriter.estimateWidth(label, SvgWriter.LABEL_SIZE);
     }
 
     private DoubleSummaryStatistics computeRange(Function<Point, DoubleStream> numbers) {
@@ -209,7 +216,7 @@ public final class Chart {
         return Math.min(SPREAD, 0.7 * (x.toPixel(1.5) - x.toPixel(0.5))) / series.size();
     }
 
-    private void drawSeries(int seriesIndex, ChartScale x, ChartScale y, double shift, SvgBuilder svg) {
+    private void drawSeries(int seriesIndex, ChartScale x, ChartScale y, double shift, SvgWriter svg) {
         Series each = series.get(seriesIndex);
         StringBuilder joined = new StringBuilder("M");
         StringBuilder intervals = new StringBuilder();
@@ -217,7 +224,7 @@ public final class Chart {
         String last = "";
         for (Point point : each.points) {
             double across = x.toPixel(point.x) + shift;
-            String place = SvgBuilder.formatPoint(across, y.toPixel(point.y));
+            String place = SvgWriter.formatPoint(across, y.toPixel(point.y));
             // Skip repeated positions, because a large sample has many values that fall on the same pixel.
             if (!place.equals(last)) {
                 joined.append(last.isEmpty() ? "" : "L").append(place);
@@ -226,17 +233,17 @@ public final class Chart {
             if (each.marked) {
                 double low = y.toPixel(point.middle - point.halfWidth);
                 double high = y.toPixel(point.middle + point.halfWidth);
-                intervals.append("M" + SvgBuilder.formatPoint(across - 3, low) + "h6m-3 0L"
-                        + SvgBuilder.formatPoint(across, high) + "m-3 0h6");
+                intervals.append("M" + SvgWriter.formatPoint(across - 3, low) + "h6m-3 0L"
+                        + SvgWriter.formatPoint(across, high) + "m-3 0h6");
                 markers.append("M" + place + chooseMarker(seriesIndex));
             }
         }
         if (each.joined) {
-            svg.addPath(joined.toString(), formatLineStyle(seriesIndex));
+            svg.drawPath(joined.toString(), formatLineStyle(seriesIndex));
         }
         if (each.marked) {
-            svg.addPath(intervals.toString(), "fill=\"none\" stroke=\"" + chooseColour(seriesIndex) + "\"");
-            svg.addPath(markers.toString(), formatMarkerStyle(seriesIndex));
+            svg.drawPath(intervals.toString(), "fill=\"none\" stroke=\"" + chooseColour(seriesIndex) + "\"");
+            svg.drawPath(markers.toString(), formatMarkerStyle(seriesIndex));
         }
     }
 
@@ -262,15 +269,15 @@ public final class Chart {
     }
 
     /** Draws the category labels, rotated if they are long, and returns the extra height that they need. */
-    private double drawCategoryLabels(ChartScale x, double bottom, SvgBuilder svg) {
+    private double drawCategoryLabels(ChartScale x, double bottom, SvgWriter svg) {
         double longest =
-                categories.stream().mapToDouble(SvgBuilder::estimateWidth).max().orElse(0);
+                categories.stream().mapToDouble(Chart::estimateWidth).max().orElse(0);
         boolean rotated = longest > x.toPixel(2) - x.toPixel(1) - PADDING;
         for (int i = 0; i < categories.size(); i++) {
             if (rotated) {
-                svg.addText("end", x.toPixel(i + 1) + 4, bottom + 14, -50, WIDTH, categories.get(i));
+                svg.drawLabel("end", x.toPixel(i + 1) + 4, bottom + 14, -50, WIDTH, categories.get(i));
             } else {
-                svg.addText("middle", x.toPixel(i + 1), bottom + LINE_HEIGHT, 0, WIDTH, categories.get(i));
+                svg.drawLabel("middle", x.toPixel(i + 1), bottom + LINE_HEIGHT, 0, WIDTH, categories.get(i));
             }
         }
         return rotated ? 0.77 * longest : 0;
@@ -279,12 +286,12 @@ public final class Chart {
     /**
      * Draws the legend, unless the chart has only one series. Returns the y coordinate of the bottom of the picture.
      */
-    private double drawLegend(double below, SvgBuilder svg) {
+    private double drawLegend(double below, SvgWriter svg) {
         if (series.size() == 1) {
             return below;
         }
         double longest = series.stream()
-                .mapToDouble(each -> SvgBuilder.estimateWidth(each.name))
+                .mapToDouble(each -> estimateWidth(each.name))
                 .max()
                 .orElse(0);
         int columns = (int) Math.max(1, (WIDTH - PADDING) / (LEGEND_LINE_LENGTH + longest + 3 * PADDING));
@@ -294,15 +301,15 @@ public final class Chart {
             double left = PADDING + column * (double) (WIDTH - PADDING) / columns;
             double middle = below + PADDING + (i % rows + 1) * LINE_HEIGHT - 5;
             if (series.get(i).joined) {
-                svg.addPath("M" + SvgBuilder.formatPoint(left, middle) + "h" + LEGEND_LINE_LENGTH, formatLineStyle(i));
+                svg.drawPath("M" + SvgWriter.formatPoint(left, middle) + "h" + LEGEND_LINE_LENGTH, formatLineStyle(i));
             }
             if (series.get(i).marked) {
-                svg.addPath(
-                        "M" + SvgBuilder.formatPoint(left + LEGEND_LINE_LENGTH / 2.0, middle) + chooseMarker(i),
+                svg.drawPath(
+                        "M" + SvgWriter.formatPoint(left + LEGEND_LINE_LENGTH / 2.0, middle) + chooseMarker(i),
                         formatMarkerStyle(i));
             }
             double start = left + LEGEND_LINE_LENGTH + PADDING;
-            svg.addText("start", start, middle + 5, 0, WIDTH - PADDING - start, series.get(i).name);
+            svg.drawLabel("start", start, middle + 5, 0, WIDTH - PADDING - start, series.get(i).name);
         }
         return below + PADDING + rows * LINE_HEIGHT;
     }
