@@ -180,6 +180,15 @@ final class SimKernelHost<M> implements Host<M> {
         return running;
     }
 
+    boolean hasRunningTimer() {
+        for (Timer timer : allTimers()) {
+            if (timer.running) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private Collection<Timer> allTimers() {
         return timers == null ? List.of() : timers.values();
     }

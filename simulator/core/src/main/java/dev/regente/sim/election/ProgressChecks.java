@@ -58,7 +58,7 @@ final class ProgressChecks implements Checker {
         o.written().forEach(write -> unfinishedWrites.put(o.node(), write.ticket()));
         if (kernel.whyIneligible() == null
                 && !unfinishedWrites.containsKey(o.node())
-                && ((Simulation) world).timers(o.node(), ElectionProgram.PART).isEmpty()) {
+                && !((Simulation) world).hasRunningTimer(o.node(), ElectionProgram.PART)) {
             world.violation(
                     PropertyType.NO_ENDLESS_WAIT.key(),
                     o.node(),
