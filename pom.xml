@@ -291,6 +291,12 @@
         <version>3.22.0</version>
       </dependency>
       <dependency>
+        <!-- likewise -->
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.22.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.eclipse.jetty</groupId>
         <artifactId>jetty-server</artifactId>
         <version>${jetty.version}</version>
@@ -526,7 +532,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.16.0</version>
+        <!-- later ones warn in each module that has only tests -->
+        <version>3.14.1</version>
         <configuration>
           <!-- The compiler runs inside Maven, and so is warm from the second module on; .mvn/jvm.config opens to Error Prone what it needs.
                That file only makes SerialGC the default: if it named a collector, the JVM would refuse a second one in MAVEN_OPTS. -->

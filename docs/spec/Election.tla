@@ -118,7 +118,7 @@ Campaign(c, t) ==    \* the own promise is stored before the VOTE is sent
 Win(c, t) ==         \* also the in-place re-promise of R12: the old lease runs on until the new term is active
   /\ t > vol[c].lt
   /\ Cardinality(vt[c][t]) >= Q
-  /\ c \in vt[c][t] \/ M("OWN_PROMISE_FIRST")      \* what a successor was granted counts only with its own promise
+  /\ c \in vt[c][t] \/ M("OWN_PROMISE_FIRST")      \* what an heir was granted counts only with its own promise
   /\ LET carry == O("carry") /\ vol[c].hold > 0 /\ (Leased => vol[c].lease > 0)
          atOnce == M("ACKS_BEFORE_ACTIVE") \/ carry
      IN /\ Set(dur, [vol EXCEPT ![c].lt = t, ![c].over = FALSE, ![c].out = FALSE, ![c].hold = IF atOnce THEN t ELSE @,
@@ -167,7 +167,7 @@ Release(c) ==        \* R8, HANDOFF to anyone: first the lease is over for good,
          snt, vt, hb, ak, [rel EXCEPT ![c] = @ \cup {vol[c].lt}])
   /\ UNCHANGED <<nres, holder, guard, err>>
 
-Bequeath(l, s, t) ==   \* R8: who has led asks for its successor, whatever the successor knows; a superset, also at tokens
+Bequeath(l, s, t) ==   \* R8: who has led asks for its heir, whatever the heir knows; a superset, also at tokens
   /\ s \in Cands /\ vol[l].lt > 0 /\ t > vol[l].lt /\ t \notin snt[s][dur[s].boot]
   /\ Set(dur, vol, [snt EXCEPT ![s][dur[s].boot] = @ \cup {t}], vt, hb, ak, rel)
   /\ UNCHANGED <<nres, holder, guard, err>>

@@ -10,7 +10,7 @@
    Deletes: the row may be deleted. That draws a new random number, as a restart does, and counts against MaxRestart.
    Strays: a restarted process may take an answer to its predecessor for its own, as in the simulator's network.
    MaxFloor: the highest term that a node may hear of without a row, from a greeting or from its application.
-   Mut: the rules taken out, with the names of dev.regente.election.confirmation.LeaseRule. Clocks do not drift here. *)
+   Mut: the rules taken out, with the names of dev.regente.election.lease.kernel.LeaseRule. Clocks do not drift here. *)
 EXTENDS Naturals, FiniteSets, TLC
 CONSTANTS Nodes, None, MaxVer, D, MaxRestart, MaxFloor, Leased, Deletes, Strays, Mut
 

@@ -83,13 +83,12 @@
         <include>examples/spring-boot/src/**</include>
         <include>simulator/tools/src/main/resources/dev/regente/sim/scenarios/*.yaml</include>
         <!-- sources that the pages link to -->
-        <include>cli/src/test/java/dev/regente/cli/outbox/OutboxRelay.java</include>
         <include>election-lib/src/main/java/dev/regente/election/nomination/*.java</include>
         <include>election-lib/src/main/java/dev/regente/election/net/*.java</include>
         <include>election-lib/src/main/java/dev/regente/election/protocol/Rule.java</include>
         <include>examples/src/main/java/dev/regente/examples/kit/client/*.java</include>
         <include>examples/src/main/java/dev/regente/examples/kit/server/*.java</include>
-        <include>sales-server/src/main/java/dev/regente/sales/server/NodeSettings.java</include>
+        <include>sales-server/src/main/java/dev/regente/sales/server/SalesElection.java</include>
         <include>simulator/test-kit/src/test/java/dev/regente/kit/ElectionProperties.java</include>
         <include>simulator/test-kit/src/test/java/dev/regente/kit/TicketServerTest.java</include>
         <include>simulator/test-kit/src/test/java/dev/regente/kit/manual/*.java</include>

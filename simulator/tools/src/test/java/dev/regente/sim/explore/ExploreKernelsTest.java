@@ -36,8 +36,8 @@ class ExploreKernelsTest {
                 Searches.all(model, LIMITS.withDepth(6).withThreads(threads));
         assertThat(result.findings()).isEmpty();
         assertThat(result.stopped()).contains("depth of 6");
-        assertThat(result.generated()).isEqualTo(31_921);
-        assertThat(result.distinct()).isEqualTo(8_992);
+        assertThat(result.generated()).isEqualTo(35_671);
+        assertThat(result.distinct()).isEqualTo(10_223);
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * Computes 64-bit content hashes that are the same in every JVM. The hash function must never change: the model checker
  * delivers the nodes' startup messages in hash order, so a different function could elect a different initial leader
- * and invalidate saved counterexamples.
+ * and invalidate saved counterexamples. So can another name for the record of a message.
  */
 final class ContentHashes {
     private ContentHashes() {}
