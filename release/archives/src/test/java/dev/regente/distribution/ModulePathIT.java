@@ -141,7 +141,7 @@ class ModulePathIT {
     @Test
     void testKitOnTheClassPathWorksWithTheLibraryAsAModule() throws Exception {
         Files.writeString(
-                directory.resolve("Main.java"),
+                Files.createDirectories(directory.resolve("app")).resolve("Main.java"),
                 PROGRAM.formatted("System.out.println(dev.regente.kit.FreePorts.peers(1));" + SIMULATION));
         List<Path> library = jars().stream()
                 .filter(jar -> jar.getFileName().toString().matches("election-lib.*|slf4j.*"))
@@ -154,7 +154,7 @@ class ModulePathIT {
                         "ALL-MODULE-PATH",
                         "-cp",
                         path(jars()),
-                        "Main.java"))
+                        "app/Main.java"))
                 .contains("1=127.0.0.1:", "it ran");
     }
 }

@@ -68,9 +68,7 @@ public enum NominationAlgorithm {
                 long hopTimeout = hopNanos == 0 ? settings.timeoutNanos() / 4 : hopNanos;
                 yield new ListRing(ClassicRingSettings.of(settings, starts, hopTimeout), initial);
             }
-            case RANDOM ->
-                throw new ScenarioException(
-                        "the algorithm \"random\" does not support cluster.safety classic; use tokens or leased");
+            case RANDOM -> throw new IllegalStateException("random has no classic form");
         };
     }
 

@@ -1,8 +1,10 @@
 package dev.regente.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,5 +174,13 @@ class ScenarioKeysTest {
             }
         }
         assertThat(Set.copyOf(shown)).hasSizeGreaterThan(150);
+    }
+
+    @Test
+    void randomNominationWithoutConfirmationIsRefused() {
+        Scenario scenario = ScenarioYaml.read("x", "cluster: { algorithm: random, safety: classic }");
+        assertThatThrownBy(() -> new ScenarioRun(scenario).run())
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("use tokens or leased");
     }
 }
