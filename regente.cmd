@@ -1,7 +1,7 @@
 @echo off
 rem Starts Regente. In a checkout it builds it on first use and after a new commit; after changing a source run: mvn -DskipTests package
 rem
-rem   JAVA_HOME          the JDK to use (17 or later); without it, the java on the PATH
+rem   JAVA_HOME          the JDK to use (25 or later); without it, the java on the PATH
 rem   REGENTE_JAVA_OPTS  more options for the JVM; a heap size or a collector, also in JAVA_TOOL_OPTIONS, replaces ours
 rem   REGENTE_CLASSPATH  more classes: kernels that a scenario of "sim" names, or a JDBC driver for "node" and "run"
 rem   REGENTE_PRINT      when set, prints the JVM's command line, one word a line, in place of running it

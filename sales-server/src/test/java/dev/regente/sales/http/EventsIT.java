@@ -52,7 +52,7 @@ class EventsIT {
 
     private record Event(String id, String name, JsonNode data) {}
 
-    /** Reads the event stream. On Java 17 it ignores interrupts, so each line, also a heartbeat, checks a deadline. */
+    /** Reads the event stream. Each line, also a heartbeat, checks a deadline. */
     private static final class Stream implements AutoCloseable {
         private final InputStream body;
         private final BufferedReader lines;
