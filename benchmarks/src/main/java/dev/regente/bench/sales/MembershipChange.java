@@ -42,18 +42,22 @@ record MembershipChange(boolean joins, int node) {
                 .volatileData()
                 .build()
                 .members();
-        return CompletableFuture.runAsync(() -> {
-            try {
-                if (joins) {
-                    members.add(
-                            node, cluster.servers().formatPeers(List.of(node)).substring(2), step -> {});
-                } else {
-                    members.remove(node, step -> {});
-                }
-            } catch (Members.RefusedException | InterruptedException e) {
-                throw new CompletionException(e);
-            }
-        });
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        if (joins) {
+                            members.add(
+                                    node,
+                                    cluster.servers().formatPeers(List.of(node)).substring(2),
+                                    step -> {});
+                        } else {
+                            members.remove(node, step -> {});
+                        }
+                    } catch (Members.RefusedException | InterruptedException e) {
+                        throw new CompletionException(e);
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
     }
 
     /**

@@ -144,10 +144,12 @@ public final class VolumeBench extends AbstractBenchmark {
      */
     private static void measureSnapshot(MarkdownReport report, SalesDatabase database, Path copy) {
         long began = System.nanoTime();
-        CompletableFuture<Long> copied = CompletableFuture.supplyAsync(() -> {
-            database.copyTo(copy);
-            return System.nanoTime() - began;
-        });
+        CompletableFuture<Long> copied = CompletableFuture.supplyAsync(
+                () -> {
+                    database.copyTo(copy);
+                    return System.nanoTime() - began;
+                },
+                Thread.ofPlatform().daemon()::start);
         long index = database.appliedIndex();
         Timings applies = new Timings();
         Timings queries = new Timings();

@@ -322,7 +322,8 @@ class WalkThroughIT {
         ReportQuery june = new ReportQuery(ReportQuery.Kind.NETWORK, null, null, null, "2024-06-01", "2024-06-30");
 
         CompletableFuture<Result> importing = CompletableFuture.supplyAsync(
-                () -> runCommand(new ScriptedTerminal(), "import", file.toString(), "--json"));
+                () -> runCommand(new ScriptedTerminal(), "import", file.toString(), "--json"),
+                Thread.ofPlatform()::start);
         RealCluster.await(
                 "the import is on its way", () -> report(june).path("count").asInt() > 0);
         cluster.killCoordinator();

@@ -156,7 +156,7 @@ class FileGuardTest {
             assertThatThrownBy(next::join)
                     .hasCauseInstanceOf(UncheckedIOException.class)
                     .hasMessageContaining("cannot be used: another thread of this process still holds the guard");
-            assertThat(CompletableFuture.supplyAsync(() -> FileGuard.open(file).highest())
+            assertThat(CompletableFuture.supplyAsync(() -> FileGuard.open(file).highest(), Thread.ofPlatform()::start)
                             .join())
                     .as("opening an existing guard waits for nobody")
                     .isEqualTo(5);

@@ -54,14 +54,17 @@ public final class LineReader {
 
     /** TLS reads a whole record at once, so a peer that sends one byte by byte never meets the socket's timeout. */
     private static void closeUnlessDone(Socket socket, CompletableFuture<Void> read, long millis) {
-        var unused = read.orTimeout(millis, TimeUnit.MILLISECONDS).exceptionallyAsync(timeout -> {
-            try {
-                socket.close();
-            } catch (IOException e) {
-                // The socket is closed all the same, and the read fails.
-            }
-            return null;
-        });
+        var unused = read.orTimeout(millis, TimeUnit.MILLISECONDS)
+                .exceptionallyAsync(
+                        timeout -> {
+                            try {
+                                socket.close();
+                            } catch (IOException e) {
+                                // The socket is closed all the same, and the read fails.
+                            }
+                            return null;
+                        },
+                        Thread::startVirtualThread);
     }
 
     /**

@@ -128,7 +128,8 @@ class AccountsIT {
         String here = server.logIn(ANA);
         int before = server.log.submitted();
         CompletableFuture<Void> late = server.log.hold();
-        var old = CompletableFuture.supplyAsync(() -> server.post("/api/session", null, login(ANA, "demo")));
+        var old = CompletableFuture.supplyAsync(
+                () -> server.post("/api/session", null, login(ANA, "demo")), Thread.ofPlatform()::start);
         server.log.awaitMoreSubmittedThan(before);
         server.log.hold().complete(null);
         assertThat(changePassword(here, "demo", "another").status()).isEqualTo(200);

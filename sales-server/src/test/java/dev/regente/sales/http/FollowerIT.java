@@ -61,8 +61,8 @@ class FollowerIT {
     @Test
     void requestWaitsForNextCoordinator() throws Exception {
         follower.log.follow(null);
-        var asked =
-                CompletableFuture.supplyAsync(() -> follower.post("/api/sales", ana, sale("held", "martins-1", "1")));
+        var asked = CompletableFuture.supplyAsync(
+                () -> follower.post("/api/sales", ana, sale("held", "martins-1", "1")), Thread.ofPlatform()::start);
         assertThatThrownBy(() -> asked.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         follower.log.follow(coordinator.uri("/"));
         Answer answer = asked.get(5, TimeUnit.MINUTES);
@@ -76,7 +76,8 @@ class FollowerIT {
     void requestDuringHandOffIsRedirected() throws Exception {
         coordinator.log.failWith(SalesLogException.leadershipMoving("handing off"));
         var asked = CompletableFuture.supplyAsync(
-                () -> coordinator.post("/api/sales", ana, sale("moving", "martins-1", "1")));
+                () -> coordinator.post("/api/sales", ana, sale("moving", "martins-1", "1")),
+                Thread.ofPlatform()::start);
         assertThatThrownBy(() -> asked.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         coordinator.log.follow(follower.uri("/"));
         Answer answer = asked.get(5, TimeUnit.MINUTES);
@@ -89,7 +90,8 @@ class FollowerIT {
     @Test
     void staleReadIsNeverRedirected() throws Exception {
         coordinator.log.failWith(SalesLogException.leadershipMoving("handing off"));
-        var asked = CompletableFuture.supplyAsync(() -> coordinator.get("/api/stores?stale=true", ana));
+        var asked = CompletableFuture.supplyAsync(
+                () -> coordinator.get("/api/stores?stale=true", ana), Thread.ofPlatform()::start);
         assertThatThrownBy(() -> asked.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         coordinator.log.follow(follower.uri("/"));
         Answer answer = asked.get(5, TimeUnit.MINUTES);
@@ -211,7 +213,7 @@ class FollowerIT {
     /** Sends a request that reaches a silent coordinator, then makes the fixture's one the coordinator. */
     private Answer whileCoordinatorMoves(ServerSocket silent, URI cutOff, Supplier<Answer> request) throws Exception {
         follower.log.follow(cutOff);
-        CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(request);
+        CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(request, Thread.ofPlatform()::start);
         silent.setSoTimeout((int) TimeUnit.MINUTES.toMillis(5));
         try (Socket forwarded = silent.accept()) {
             forwarded.setSoTimeout(silent.getSoTimeout());

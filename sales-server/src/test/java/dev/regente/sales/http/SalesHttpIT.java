@@ -428,9 +428,10 @@ class SalesHttpIT {
         CompletableFuture<Void> gate = server.log.hold();
         List<CompletableFuture<Integer>> answers = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            answers.add(
-                    CompletableFuture.supplyAsync(() -> server.post("/api/sales", ana, sale("same", "martins-1", "1"))
-                            .status()));
+            answers.add(CompletableFuture.supplyAsync(
+                    () -> server.post("/api/sales", ana, sale("same", "martins-1", "1"))
+                            .status(),
+                    Thread.ofPlatform()::start));
         }
         server.log.awaitMoreSubmittedThan(before + 2);
         gate.complete(null);

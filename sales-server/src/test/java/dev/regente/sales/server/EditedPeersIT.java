@@ -38,11 +38,13 @@ class EditedPeersIT {
         try (TestCluster cluster = createCluster(3, "--join")) {
             cluster.start(1, firstPeers(cluster, 1));
             AtomicBoolean ends = new AtomicBoolean();
-            CompletableFuture<Void> seller = CompletableFuture.runAsync(() -> {
-                while (!ends.get()) {
-                    sell(cluster, 1);
-                }
-            });
+            CompletableFuture<Void> seller = CompletableFuture.runAsync(
+                    () -> {
+                        while (!ends.get()) {
+                            sell(cluster, 1);
+                        }
+                    },
+                    Thread.ofPlatform()::start);
             await("the first sales", () -> sold.get() > 20 || seller.isDone());
             cluster.start(2);
             cluster.start(3);

@@ -32,7 +32,8 @@ class OtherMembersIT {
             }
             cluster.awaitServingNode();
             AtomicBoolean ends = new AtomicBoolean();
-            CompletableFuture<Integer> seller = CompletableFuture.supplyAsync(() -> sell(cluster, ends));
+            CompletableFuture<Integer> seller =
+                    CompletableFuture.supplyAsync(() -> sell(cluster, ends), Thread.ofPlatform()::start);
             for (int id = 4; id <= MACHINES; id++) {
                 cluster.start(id, first + "," + each[id - 1] + "/observer");
                 Members members = cluster.node(id).election().members();

@@ -77,7 +77,8 @@ class ProcessClusterIT {
             assumeTrue(Files.exists(reused), "another process had the id, and has ended");
 
             assertThatThrownBy(() -> cluster.resume(1)).hasMessageContaining("node 1 is not running");
-            CompletableFuture.runAsync(cluster::close).get(1, TimeUnit.MINUTES);
+            CompletableFuture.runAsync(cluster::close, Thread.ofPlatform()::start)
+                    .get(1, TimeUnit.MINUTES);
         } finally {
             end.complete(null);
         }

@@ -173,7 +173,8 @@ class SimulatedApplicationIT {
         assertRefused(election -> new CountDownLatch(1).await(), "CountDownLatch.await blocks at ");
         assertRefused(
                 election -> {
-                    CompletableFuture<Boolean> answer = CompletableFuture.supplyAsync(election::isLeader);
+                    CompletableFuture<Boolean> answer =
+                            CompletableFuture.supplyAsync(election::isLeader, Thread.ofPlatform()::start);
                     while (!answer.isDone()) {
                         Thread.onSpinWait();
                     }

@@ -68,8 +68,7 @@ import java.lang.annotation.Target;
  *   <li>If a {@code @Bean} method returns an interface, annotate the method, because it hides the annotation of the
  *       class. Otherwise the start may be refused, and a lazy bean never runs.
  *   <li>If your code stops a listener container just before a transfer, Regente still waits for its handler. The
- *       exceptions are RabbitMQ's direct container and old versions of Spring Kafka, such as that of Spring Boot 3.0,
- *       which do not tell whether a handler still runs.
+ *       exception is RabbitMQ's direct container, which does not tell whether a handler still runs.
  *   <li>After a refresh of a {@code @RefreshScope} component, the leader stops the old object and starts the new one.
  *       Spring calls the old object's destroy methods first, so its {@code stop()} must work after them.
  *   <li>A component of the scope {@code prototype} is refused.

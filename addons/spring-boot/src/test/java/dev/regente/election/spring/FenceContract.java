@@ -233,7 +233,7 @@ abstract class FenceContract {
         Instance next = new Instance(Manager.JDBC, LONG);
         assertThatThrownBy(() -> old.fenced(1, () -> {
                     old.ship(1);
-                    CompletableFuture.runAsync(() -> next.fenced(2, () -> next.ship(2)))
+                    CompletableFuture.runAsync(() -> next.fenced(2, () -> next.ship(2)), Thread.ofPlatform()::start)
                             .join();
                 }))
                 .isInstanceOf(StaleTokenException.class);
@@ -262,7 +262,9 @@ abstract class FenceContract {
             old.driver.listener = (connection, sql) -> {
                 if (Thread.currentThread() == leader && calls.getAndIncrement() == position.get()) {
                     pausedBefore.add(sql);
-                    CompletableFuture.runAsync(() -> next.fenced(token + 1, () -> read.add(shipped(next.jdbc))))
+                    CompletableFuture.runAsync(
+                                    () -> next.fenced(token + 1, () -> read.add(shipped(next.jdbc))),
+                                    Thread.ofPlatform()::start)
                             .join();
                 }
             };
@@ -483,7 +485,7 @@ abstract class FenceContract {
         Instance instance = new Instance(Manager.JDBC, LONG, 2, UsesFence.class);
         instance.fenced(1, () -> {
             shipped(instance.jdbc);
-            CompletableFuture.runAsync(() -> instance.fenced(1, () -> instance.ship(2)))
+            CompletableFuture.runAsync(() -> instance.fenced(1, () -> instance.ship(2)), Thread.ofPlatform()::start)
                     .join();
             instance.ship(1);
         });

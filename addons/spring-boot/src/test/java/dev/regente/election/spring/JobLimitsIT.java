@@ -52,7 +52,7 @@ class JobLimitsIT {
                     .isEqualTo(Duration.ofMillis(100));
             try {
                 await(MAY_END::hasQueuedThreads);
-                await(CompletableFuture.runAsync(context::stop)::isDone);
+                await(CompletableFuture.runAsync(context::stop, Thread.ofPlatform()::start)::isDone);
                 assertThat(election.isLeader()).isFalse();
             } finally {
                 MAY_END.release(1000);

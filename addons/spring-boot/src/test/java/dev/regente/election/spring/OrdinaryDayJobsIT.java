@@ -114,7 +114,10 @@ class OrdinaryDayJobsIT {
         Runnable call = () -> calls.runUnderLock(() -> true, () -> RUNS.add("second"));
         JobLock.of("outbox", store).run(() -> true, call);
         assertThat(calls.needsRetry()).isTrue();
-        calls.runUnderLock(() -> true, () -> CompletableFuture.runAsync(call).join());
+        calls.runUnderLock(
+                () -> true,
+                () -> CompletableFuture.runAsync(call, Thread.ofPlatform()::start)
+                        .join());
         assertThat(calls.needsRetry()).isFalse();
         assertThat(RUNS).isEmpty();
     }

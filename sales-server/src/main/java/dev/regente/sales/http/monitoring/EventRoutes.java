@@ -112,7 +112,9 @@ public final class EventRoutes implements AutoCloseable {
         Optional<SalesDataReader.Login> login = services.database().findLogin(session);
         if (login.isEmpty() && !services.log().isServing() && System.nanoTime() - endNanos < 0) {
             return CompletableFuture.runAsync(
-                            () -> {}, CompletableFuture.delayedExecutor(TICK_MILLIS, TimeUnit.MILLISECONDS))
+                            () -> {},
+                            CompletableFuture.delayedExecutor(
+                                    TICK_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread))
                     .thenCompose(later -> awaitManagerSession(exchange, endNanos));
         }
         if (!api.validateSession(session, login).isManager()) {

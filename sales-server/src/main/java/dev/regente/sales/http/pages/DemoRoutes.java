@@ -60,7 +60,7 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
         ClusterStatus status = log.status();
         ClusterStatus.Node target = findTargetNode(exchange, status);
         if (status.self().equals(target.id())) {
-            CompletableFuture.delayedExecutor(RESPONSE_MILLIS, TimeUnit.MILLISECONDS)
+            CompletableFuture.delayedExecutor(RESPONSE_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                     .execute(action);
             return sendAccepted(exchange);
         }

@@ -131,12 +131,20 @@ class HostileTwinTest {
         Path own = Path.of(System.getProperty("java.home")).toRealPath();
         try (Stream<Path> siblings = Files.list(own.getParent())) {
             return siblings.filter(Files::isDirectory)
-                    .filter(home -> Files.exists(home.resolve("release")))
+                    .filter(HostileTwinTest::isJava25OrLater)
                     .map(HostileTwinTest::real)
                     .distinct()
                     .filter(home -> !home.equals(own))
                     .sorted()
                     .toList();
+        }
+    }
+
+    private static boolean isJava25OrLater(Path home) {
+        try {
+            return Files.readString(home.resolve("release")).matches("(?s).*JAVA_VERSION=\"(2[5-9]|[3-9]\\d).*");
+        } catch (IOException noJava) {
+            return false;
         }
     }
 
