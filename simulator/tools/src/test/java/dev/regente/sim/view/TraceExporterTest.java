@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -82,7 +84,8 @@ class TraceExporterTest {
     /** Some characters other than a line feed end a line: a tool would not find the clock below the event. */
     @Test
     void eventStaysOnItsLineDespiteLineSeparatorsInItsText() throws IOException {
-        TraceFile trace = small();
+        TraceFile read = small();
+        TraceFile trace = new TraceFile(read.head(), List.copyOf(read.events()), read.rest());
         trace.events().get(0).put("what", "a\u2028b\u2029c\u0085d\re\nf\u0000g");
         String log = new TraceExporter(TraceExporter.Format.SHIVIZ, 0, Long.MAX_VALUE, Set.of(), false).convert(trace);
         assertThat(log).contains("a b c d e f g");
@@ -119,5 +122,17 @@ class TraceExporterTest {
         assertThatThrownBy(() -> TraceFile.read(other)).hasMessageContaining("is not a trace");
         Path newer = Files.writeString(folder.resolve("n.jsonl"), good.replaceFirst("\"version\":1", "\"version\":2"));
         assertThatThrownBy(() -> TraceFile.read(newer)).hasMessageContaining("version 2");
+    }
+
+    @Test
+    void traceIsWrittenAsItsEventsWereParsed() throws IOException {
+        TraceFile read = small();
+        StringWriter fromText = new StringWriter();
+        StringWriter fromObjects = new StringWriter();
+
+        read.write(fromText);
+        new TraceFile(read.head(), List.copyOf(read.events()), read.rest()).write(fromObjects);
+
+        assertThat(fromText.toString()).contains("\"kind\"").isEqualTo(fromObjects.toString());
     }
 }
