@@ -52,6 +52,7 @@ public final class ViewerPage implements AutoCloseable {
             Set.of("real-story.js", "film.js", "countdowns.js", "timeline.js", "story-player.js");
 
     private static final int LINE = 960;
+    private static final String TRACE = "@TRACE@";
 
     /** Each failed property test writes a page, and minifying would take half of the time. */
     private static final Map<String, String> MINIFIED = new ConcurrentHashMap<>();
@@ -75,7 +76,12 @@ public final class ViewerPage implements AutoCloseable {
      */
     public void write(String title, Writer out) throws IOException {
         lines.close();
-        out.write(render(title, SCRIPTS, encodeBase64(packed)));
+        // The trace is written by itself, because copies of a long one would take hundreds of megabytes.
+        String page = render(title, SCRIPTS, TRACE);
+        int at = page.lastIndexOf(TRACE);
+        out.write(page.substring(0, at));
+        out.write(encodeBase64(packed));
+        out.write(page.substring(at + TRACE.length()));
     }
 
     /** Encodes {@code content} as base64, split into lines that are short enough for text editors. */
@@ -98,7 +104,7 @@ public final class ViewerPage implements AutoCloseable {
         // The trace comes last, so that it is never searched for placeholders.
         return fillTemplate(
                 html,
-                List.of("@TITLE@", "@STYLE@", "@SCRIPT@", "@TRACE@"),
+                List.of("@TITLE@", "@STYLE@", "@SCRIPT@", TRACE),
                 List.of(escapeHtml(title), readResource("viewer.css"), scripts.toString(), trace));
     }
 
