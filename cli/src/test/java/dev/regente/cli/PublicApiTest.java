@@ -75,7 +75,8 @@ class PublicApiTest {
                 .as("outdated in docs/api; run this, and read the diff:"
                         + " mvn -pl cli -am test -Dtest=PublicApiTest -Dregente.docs.rewrite=true")
                 .isEmpty();
-        assertThat(LISTINGS.toFile().list((_, name) -> !name.startsWith("."))).containsExactlyInAnyOrderElementsOf(listings.keySet());
+        assertThat(LISTINGS.toFile().list((_, name) -> !name.startsWith(".")))
+                .containsExactlyInAnyOrderElementsOf(listings.keySet());
     }
 
     @Test
