@@ -122,6 +122,13 @@ class ArchiveReaderTest {
     }
 
     @Test
+    void filesAfterACompressedTarInsideATarAreRead() throws IOException {
+        byte[] inner = gzip(tar("Old.java", '0', SOURCE), new byte[1024]);
+        byte[] archive = gzip(tar("backup.tgz", '0', inner), tar("Ring.java", '0', SOURCE), new byte[1024]);
+        assertThat(sources("t.tgz", archive)).containsExactly("Old.java", "Ring.java");
+    }
+
+    @Test
     void tarBesideSolutionChangesNoGrade() throws IOException {
         Files.write(directory.resolve("Ring.java"), SOURCE);
         assertThat(sources("backup.tar.gz", new byte[9])).containsExactly("Ring.java");
@@ -145,8 +152,7 @@ class ArchiveReaderTest {
         assertThatThrownBy(() -> sources("t.tgz", gzip(one, Arrays.copyOf(one, 300))))
                 .hasMessageStartingWith("t.tgz cannot be unpacked");
         assertThatThrownBy(() -> sources("t.tgz", gzip(Arrays.copyOf(one, 515))))
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining("Truncated");
+                .hasMessage("t.tgz is incomplete: the archive ends too early");
         assertThatThrownBy(() -> sources("t.tgz", gzip(names))).hasMessageStartingWith("t.tgz cannot be unpacked");
         assertThatThrownBy(() -> sources("t.tgz", gzip(tar("././@LongLink", 'L', new byte[1_000_000]), one)))
                 .hasMessageStartingWith("t.tgz cannot be unpacked");

@@ -109,7 +109,16 @@ public final class ArchiveReader {
 
     /** Reads the regular files of a tar archive. Links are left out. */
     private void readTar(String name, InputStream content, Visitor visitor) throws IOException {
-        TarArchiveInputStream tar = new TarArchiveInputStream(limitSize(name, content), "UTF-8");
+        TarArchiveInputStream tar = new TarArchiveInputStream(limitSize(name, content), "UTF-8") {
+            @Override
+            public int read(byte[] to, int offset, int length) throws IOException {
+                try {
+                    return super.read(to, offset, length);
+                } catch (IOException e) { // the library has no type of exception for a file that is cut off
+                    throw "Truncated TAR archive".equals(e.getMessage()) ? new EOFException() : e;
+                }
+            }
+        };
         for (TarArchiveEntry entry = readHeader(tar); entry != null; entry = readHeader(tar)) {
             if (!entry.isCheckSumOK() || entry.isSparse()) { // the holes of a sparse file would escape the limit
                 throw new IllegalArgumentException(entry.isSparse() ? "sparse file" : "bad tar header");
