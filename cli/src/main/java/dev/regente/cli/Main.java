@@ -137,9 +137,10 @@ public final class Main {
                 : args;
     }
 
-    /** Makes picocli, which reads only the property's former name, print in the encoding of the standard output. */
+    /** Makes picocli, which reads only the properties' former names, print in the encodings of standard output and error. */
     static void setOutputEncodingProperties() {
         System.setProperty("sun.stdout.encoding", System.getProperty("stdout.encoding"));
+        System.setProperty("sun.stderr.encoding", System.getProperty("stderr.encoding"));
     }
 
     /**

@@ -11,7 +11,6 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -224,22 +223,21 @@ class MainTest {
     }
 
     /** On Windows, the console's encoding differs from the default charset. */
-    @Test
-    void encodingOfOutputHasBothNames() {
-        String today = System.getProperty("stdout.encoding");
-        String old = System.getProperty("sun.stdout.encoding");
+    @ParameterizedTest
+    @CsvSource({"stdout.encoding", "stderr.encoding"})
+    void encodingOfOutputHasBothNames(String property) {
+        String today = System.getProperty(property);
+        String oldOut = System.getProperty("sun.stdout.encoding");
+        String oldErr = System.getProperty("sun.stderr.encoding");
         try {
-            System.setProperty("stdout.encoding", "IBM850");
-            assertThat(outputEncodings()).containsOnly("IBM850");
+            System.setProperty(property, "IBM850");
+            Main.setOutputEncodingProperties();
+            assertThat(System.getProperty("sun." + property)).isEqualTo("IBM850");
         } finally {
-            restore("stdout.encoding", today);
-            restore("sun.stdout.encoding", old);
+            restore(property, today);
+            restore("sun.stdout.encoding", oldOut);
+            restore("sun.stderr.encoding", oldErr);
         }
-    }
-
-    private static List<String> outputEncodings() {
-        Main.setOutputEncodingProperties();
-        return List.of(System.getProperty("stdout.encoding"), System.getProperty("sun.stdout.encoding"));
     }
 
     private static void restore(String property, String value) {

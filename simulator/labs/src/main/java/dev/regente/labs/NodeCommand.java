@@ -306,7 +306,8 @@ final class NodeCommand extends LabCommand.AbstractSubcommand {
      * replicated log, a sale is a client's request to append an entry.
      */
     private static void startReadingSales(KernelHost<Object> host) {
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
+        BufferedReader in = new BufferedReader(
+                new InputStreamReader(System.in, Charset.forName(System.getProperty("stdin.encoding"))));
         Thread reader = new Thread(
                 () -> in.lines()
                         .map(String::strip)

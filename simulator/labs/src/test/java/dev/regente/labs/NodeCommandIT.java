@@ -120,6 +120,21 @@ class NodeCommandIT {
         assertThat(sent).hasSize(16);
     }
 
+    @Test
+    void saleIsReadInTheEncodingOfTheConsole() throws Exception {
+        start(
+                createProject("log", "java", "Log.java"),
+                LoopbackPorts.peers(2),
+                1,
+                "--trace=" + directory.resolve("1.jsonl"));
+        await(1, said -> said.contains("node 1 starts"));
+
+        nodes.get(1).getOutputStream().write("pão de queijo\n".getBytes("IBM850"));
+        nodes.get(1).getOutputStream().flush();
+
+        assertThat(awaitFile("1.jsonl", trace -> trace.contains("de queijo"))).contains("pão de queijo");
+    }
+
     private Path createProject(String lab, String language, String file) throws IOException {
         Programs.require("python3", "apt-get install python3");
         Path project = directory.resolve(language);
@@ -139,6 +154,7 @@ class NodeCommandIT {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-Dstdin.encoding=IBM850", // as in a Brazilian console of Windows
                 "-cp",
                 System.getProperty("java.class.path"),
                 Launcher.class.getName(),
