@@ -83,6 +83,7 @@
               <goal>add-third-party</goal>
             </goals>
             <configuration>
+              <force>true</force>
               <includedScopes>compile,runtime</includedScopes>
               <excludedGroups>dev\.regente</excludedGroups>
               <outputDirectory>${project.build.directory}/notices</outputDirectory>
