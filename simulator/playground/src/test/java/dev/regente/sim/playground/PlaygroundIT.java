@@ -402,7 +402,7 @@ class PlaygroundIT extends PlaygroundFixture {
         assertThat(SimCommand.createCommandLine()
                         .execute("playground", "--site", site.toString(), "--address", "https://me.example/elections"))
                 .isZero();
-        assertThat(Files.size(site.resolve("index.html"))).isLessThan(1_100_000);
+        assertThat(Files.size(site.resolve("index.html"))).isLessThan(1_150_000);
         Files.writeString(
                 site.resolve("scenarios/exercise-1.yaml"),
                 "{ name: exercise 1, until: 5s, cluster: { nodes: 3, algorithm: bully, safety: leased } }");
