@@ -38,7 +38,8 @@ public final class MariaDb implements AutoCloseable {
 
     /** Returns the JDBC URL of a database, for the user {@code root}. */
     public String url(String database) {
-        return server.url("mariadb", database);
+        // The driver demands TLS by default, and this server has no certificate.
+        return server.url("mariadb", database) + "&sslMode=disable";
     }
 
     /** Kills the server and waits until it has exited. */
