@@ -111,12 +111,14 @@ class NodeCommandIT {
         try (ProcessCluster nodes = new ProcessCluster(directory, 3, this::command).listener(this::recordLeader)) {
             nodes.startAll();
             Votes.awaitThree(directory, "n");
+            // Before its first leader, a cluster waits for all voters.
+            awaitAgreement(nodes.ids());
             Await.await("node 1 knows the disk that will be lost", () -> Votes.knowsDiskOf(directory.resolve("n1"), 2));
             nodes.kill(1);
             nodes.kill(2);
             Files.move(directory.resolve("n2"), directory.resolve("lost"));
             assertThat(replaceDisk(2, 0, "--force")).contains("without an answer from node 1.");
-            leaders.clear();
+            leaders.remove(1);
             nodes.start(1);
             awaitAgreement(List.of(1, 3));
 

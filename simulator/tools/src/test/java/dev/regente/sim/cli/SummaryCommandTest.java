@@ -145,10 +145,10 @@ class SummaryCommandTest extends CommandTest {
                 .startsWith("\\begin{tabular}{lrrrrr}\n\\hline\nelection messages sent & runs & mean & ")
                 .contains("\nRaft \\& friends, loss=5\\% & 2 & 25.0 & -38.5 to 88.5 & 25.0 & 30.0 \\\\\n")
                 .contains("\nalgorithm=bully, loss=5\\% & 2 & ");
-        assertThat(Files.readString(svg)).contains(">Raft &amp; friends<", ">algorithm=bully<");
+        assertThat(Files.readString(svg)).contains(">Raft &#38; friends<", ">algorithm=bully<");
         words[5] = "--x=cluster.algorithm";
         assertThat(sim(words)).as(err.toString()).isZero();
-        assertThat(Files.readString(svg)).contains(">Raft &amp; friends<", ">bully<");
+        assertThat(Files.readString(svg)).contains(">Raft &#38; friends<", ">bully<");
         words[4] = "--name=cluster.algorithm=raft=Raft";
         assertThat(sim(words)).isEqualTo(2);
         assertThat(err.toString()).contains("no run has cluster.algorithm=raft: the values are raft-like, bully");
