@@ -116,6 +116,11 @@ final class Windows {
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
         Map<String, String> environment = builder.environment();
         List.of("DISPLAY", "JAVA_HOME", "JAVA_TOOL_OPTIONS", "TERM").forEach(environment::remove);
+        // Wine 8 cannot tell the JVM its processors, and crashes it when it looks for the loopback address of IPv6.
+        // Java 24 lacks stdin.encoding.
+        environment.put(
+                "_JAVA_OPTIONS",
+                "-XX:ActiveProcessorCount=2 -XX:-PrintWarnings -Dstdin.encoding=UTF-8 -Djava.net.preferIPv4Stack=true");
         environment.put("LC_ALL", "C.UTF-8");
         environment.put("WINEPREFIX", prefix.toString());
         environment.put("WINEDEBUG", "-all");

@@ -2,6 +2,7 @@ package dev.regente.sim.files;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
@@ -16,7 +17,9 @@ public final class UnicodeText {
      */
     public static String decode(String name, byte[] bytes) throws IOException {
         try {
-            return new UnicodeReader(new ByteArrayInputStream(bytes)).readAllAsString();
+            StringWriter text = new StringWriter();
+            new UnicodeReader(new ByteArrayInputStream(bytes)).transferTo(text);
+            return text.toString();
         } catch (CharacterCodingException e) {
             throw new IOException(name + " is not in UTF-8, but perhaps in Windows-1252; save it as UTF-8", e);
         }
