@@ -84,6 +84,8 @@ function javadoc() {
     const directory = `${pages}/public/api/${name}`;
     fs.mkdirSync(directory, {recursive: true});
     execFileSync(process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/jar` : 'jar', ['xf', `${root}/${files}-javadoc.jar`], {cwd: directory});
+    // the style sheet names this file, which Javadoc without its fonts does not write
+    write(`public/api/${name}/resource-files/fonts/dejavu.css`, '');
     return name;
   });
 }
