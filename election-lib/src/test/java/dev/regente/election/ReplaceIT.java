@@ -151,7 +151,8 @@ class ReplaceIT {
         stop(3);
         restoreFirstNode();
         Election again = start(1);
-        await(() -> mute(again).contains("waits to hear whether [n3] knew another one"), again::explain);
+        // It waits as a new disk, and once node 2 has admitted that, as a restored one.
+        await(() -> mute(again).matches(".*waits (to hear whether|for the records of) \\[n3].*"), again::explain);
         awaitVoters(List.of(again, second, start(3)));
     }
 

@@ -69,7 +69,11 @@ class UsersCodeIT {
     void whatCannotActGetsOneWarning() {
         assertThat(listWarningsOfTwoTries(create(THREE, WRITER))).isEmpty();
         assertWarnsOnce("lasting", create(THREE, node -> node.every(Duration.ofSeconds(10), () -> {})));
-        assertWarnsOnce("lasting", create(THREE, node -> node.whileLeader(lead -> node.sleep(Duration.ofMinutes(1)))));
+        // A test warns once for each invariant.
+        assertWarnsOnce(
+                "lasting",
+                create(THREE, node -> node.whileLeader(lead -> node.sleep(Duration.ofMinutes(1))))
+                        .invariant("another", rows -> true));
         assertWarnsOnce("onCall", create(THREE, WRITER.andThen(node -> node.onCall(String.class, text -> {}))));
         assertWarnsOnce("failingCalls", create(THREE, WRITER).failingCalls());
         assertWarnsOnce("no VOTR was sent", create(THREE.set("faults=[{ match: VOTR, do: drop }]"), WRITER));
@@ -118,7 +122,9 @@ class UsersCodeIT {
         String wipe = "faults=[{ at: 2s, crash: 1, for: 3s }, { at: 3s, wipe: 1 }]";
         FaultScenarios two =
                 FaultScenarios.ofNodes(2).faults(FaultKind.CLOCK_DRIFT).set(wipe);
-        assertWarnsOnce("progress was NOT CHECKED", create(two, WRITER).progress("goes-on", List::size));
+        assertWarnsOnce(
+                "progress goes-on; no leader could be elected",
+                create(two, WRITER).progress("goes-on", List::size));
         assertThatThrownBy(create(THREE.faults(FaultKind.CLOCK_DRIFT).set(wipe), node -> {})
                         .progress("goes-on", List::size)::run)
                 .hasMessageContaining("the work has not gone on");

@@ -83,7 +83,7 @@ final class JepsenHistoryWriter {
             case SUM -> Long.toString(call.count());
             case VOIDED, OTHER_CONTENT ->
                 throw new IllegalArgumentException(
-                        "cannot write the history file: its format cannot represent the response to the" + " request "
+                        "cannot write the history file: its format cannot represent the response to the request "
                                 + call);
         };
         boolean answered = call.answer() != Answer.NONE;

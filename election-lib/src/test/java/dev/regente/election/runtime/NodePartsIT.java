@@ -408,9 +408,9 @@ class NodePartsIT {
             return node.read(() -> ((Value.Rec) kernel.save()).rec("peers"));
         }
 
-        boolean isLooking() {
+        boolean hasDecided(Plan.Hold hold) {
             return seen.stream()
-                    .noneMatch(each -> each instanceof Decision it && it.plan().hold() == Plan.Hold.NONE);
+                    .anyMatch(each -> each instanceof Decision it && it.plan().hold() == hold);
         }
 
         @Override
@@ -431,7 +431,8 @@ class NodePartsIT {
         Founder second = new Founder(n2);
         n1.start();
         n2.start();
-        await(() -> !first.isLooking() && !second.isLooking());
+        // Only an answer from the address that it has dialled lets a node found a cluster.
+        await(() -> first.hasDecided(Plan.Hold.NONE) && second.hasDecided(Plan.Hold.AWAITS_FOUNDERS));
         await(() -> first.peers().seq("reports").size() == 1);
         assertThat(first.seen).startsWith("before the start");
         first.seen.add("elected");
@@ -450,7 +451,7 @@ class NodePartsIT {
         n1.start();
         for (NodeId certified : List.of(NodeId.of(3), N2)) {
             n1.run(() -> first.host.answerReport(request, new AdminRequest.AdminClientIdentity(Set.of(certified), "")));
-            assertThat(first.isLooking()).isEqualTo(!certified.equals(N2));
+            assertThat(first.hasDecided(Plan.Hold.AWAITS_FOUNDERS)).isEqualTo(certified.equals(N2));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.regente.election.lease.Candidate;
 import dev.regente.election.lease.LeaseStore.Session;
 import java.io.File;
 import java.io.IOException;
@@ -147,8 +148,9 @@ class KubeconfigIT {
                             "https://127.0.0.1:1",
                             "http://127.0.0.1:" + server.getAddress().getPort()));
             Session session = KubernetesLeases.fromKubeconfig(file).open("orders");
-            assertThatThrownBy(session::candidates).hasMessageContaining(message);
-            assertThatThrownBy(session::candidates)
+            Candidate self = new Candidate(1, 1, null, 1, "", "");
+            assertThatThrownBy(() -> session.join(self)).hasMessageContaining(message);
+            assertThatThrownBy(() -> session.join(self))
                     .hasMessageContaining(message)
                     .hasMessageNotContaining("Role");
             assertThat(writes)

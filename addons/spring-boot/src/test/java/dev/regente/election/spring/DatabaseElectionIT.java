@@ -125,7 +125,7 @@ class DatabaseElectionIT {
     @Test
     void electionMayHaveConnectionOfItsOwn() throws Exception {
         try (var only = start(OwnConnection.class, "orders")) {
-            assertThat(only.getBean(Election.class).config().lease()).isEqualTo(Duration.ofSeconds(3));
+            assertThat(only.getBean(Election.class).config().lease()).isEqualTo(Duration.ofMillis(3600));
             assertThat(only.getBean(Election.class)
                             .awaitLeader(Duration.ofMinutes(5))
                             .self())

@@ -135,7 +135,11 @@ class TraceValidationIT {
                 List.of(
                         new Mutant(leased + "; without=[own-version]", 2, "cannot take the step SendWrite"),
                         new Mutant(leased + "; without=[above-all-seen]", 4, "cannot take the step SendWrite"),
-                        new Mutant(leased + "; without=[lease-from-send]", 2, "states differ after Tick"),
+                        // The usual allowance for drift is longer than a round trip, and the model has no drift.
+                        new Mutant(
+                                leased + "; max-clock-drift=1%; without=[lease-from-send]",
+                                2,
+                                "states differ after Tick"),
                         new Mutant(leased + "; without=[whole-wait]", 2, "cannot take the step Hold"),
                         new Mutant(leased + "; without=[end-before-release]", 6, "Release, SendWrite"),
                         new Mutant(leased + "; without=[ended-lead-stays-ended]", 10, "states differ after Tick"),
