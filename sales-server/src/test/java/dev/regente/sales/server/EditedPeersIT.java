@@ -129,8 +129,9 @@ class EditedPeersIT {
             cluster.start(1, firstPeers(cluster, 1));
             sell(cluster, 3);
             cluster.stop(1);
-            cluster.start(2);
-            cluster.start(3);
+            String others = cluster.peers.substring(cluster.peers.indexOf(',') + 1);
+            cluster.start(2, others);
+            cluster.start(3, others);
             cluster.record("of-the-second-shop");
             cluster.nodes.keySet().forEach(cluster::stop);
 
