@@ -10,6 +10,7 @@ import dev.regente.support.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,7 +130,7 @@ class NodeCommandIT {
                 "--trace=" + directory.resolve("1.jsonl"));
         await(1, said -> said.contains("node 1 starts"));
 
-        nodes.get(1).getOutputStream().write("pão de queijo\n".getBytes("IBM850"));
+        nodes.get(1).getOutputStream().write("pão de queijo\n".getBytes(Charset.forName("IBM850")));
         nodes.get(1).getOutputStream().flush();
 
         assertThat(awaitFile("1.jsonl", trace -> trace.contains("de queijo"))).contains("pão de queijo");
