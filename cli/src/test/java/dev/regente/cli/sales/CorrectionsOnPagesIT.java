@@ -17,7 +17,7 @@ class CorrectionsOnPagesIT extends PagesFixture {
 
     @BeforeAll
     static void startServers() throws Exception {
-        cluster = RealCluster.inThisProcess("--timeout=5s", "--preemption", "sticky");
+        cluster = RealCluster.inThisProcess("--timeout=5s", "--preemption", "after-stable:6s");
         manager = cluster.client();
         manager.login("56789012345", "demo");
     }

@@ -22,7 +22,7 @@ class NarrowScreenIT extends PagesFixture {
 
     @BeforeAll
     static void startServers() throws Exception {
-        cluster = RealCluster.inThisProcess("--timeout=5s", "--preemption", "sticky");
+        cluster = RealCluster.inThisProcess("--timeout=5s", "--preemption", "after-stable:6s");
         try (InputStream script = NarrowScreenIT.class.getResourceAsStream("cut-off.js")) {
             findCutOff = new String(script.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -24,7 +24,8 @@ class RegistrationIT extends PagesFixture {
 
     @BeforeAll
     static void startServers() throws Exception {
-        cluster = RealCluster.inThisProcess("--registration=managers", "--timeout=5s", "--preemption", "sticky");
+        cluster =
+                RealCluster.inThisProcess("--registration=managers", "--timeout=5s", "--preemption", "after-stable:6s");
     }
 
     private void fillAccount(String name, String password) {

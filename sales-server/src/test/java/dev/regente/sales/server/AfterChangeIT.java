@@ -321,10 +321,18 @@ class AfterChangeIT {
         cluster.start(3, peers(1, 2, -3));
         cluster.start(1, peers(1, 2, 3));
         cluster.start(2, peers(1, 2, 3));
-        cluster.record("first");
+        await(
+                "node 1 asks for the same peers on node 3",
+                () -> cluster.node(1)
+                        .election()
+                        .explain()
+                        .toString()
+                        .contains("waiting for node 3 to start with the same"));
         stop(3);
         cluster.start(3, peers(1, 2, 3));
+        cluster.record("first");
         await("the principal coordinates", () -> cluster.serves(3));
+        cluster.awaitReady(2);
         stop(1);
         cluster.record("second");
         awaitSales(2, 2, 3);
