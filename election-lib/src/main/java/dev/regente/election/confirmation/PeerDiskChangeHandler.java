@@ -29,6 +29,8 @@ record PeerDiskChangeHandler(
                 // A new disk has relied on no vote of the peer's old one.
                 replaceDisk(from, identity);
             }
+            // The peer waits for this disk's admission, and that needs a message of the peer.
+            peers.lowerNewestBootNumber(from, boot);
             admission.handleLostDisk(from);
         }
         if (why != null) {

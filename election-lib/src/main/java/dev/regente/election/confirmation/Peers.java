@@ -53,6 +53,14 @@ final class Peers {
         return boots.getOrDefault(peer, 0);
     }
 
+    /**
+     * Accepts messages with this boot number again, as this node would after its own restart. A disk that is restored a
+     * second time can be below the boot number of its first copy, and raises its own only once it is admitted.
+     */
+    void lowerNewestBootNumber(NodeId peer, int boot) {
+        boots.computeIfPresent(peer, (same, newest) -> Math.min(newest, boot));
+    }
+
     /** Returns the identity of the known disk of {@code peer}, or null. */
     Long findIdentity(NodeId peer) {
         KnownDisks known = voter.termRecord().disk().peers();
