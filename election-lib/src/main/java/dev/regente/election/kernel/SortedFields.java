@@ -1,10 +1,10 @@
 package dev.regente.election.kernel;
 
+import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -30,17 +30,9 @@ final class SortedFields extends AbstractMap<String, Value> {
         if (fields instanceof SortedFields sorted) {
             return sorted;
         }
-        Map<String, Value> sorted = fields instanceof TreeMap<String, Value> tree && tree.comparator() == null
-                ? tree
-                : new TreeMap<>(fields);
-        String[] names = new String[sorted.size()];
-        Value[] values = new Value[names.length];
-        int at = 0;
-        for (Entry<String, Value> field : sorted.entrySet()) {
-            names[at] = field.getKey();
-            values[at++] = field.getValue();
-        }
-        return new SortedFields(names, values);
+        Builder copy = new Builder();
+        new TreeMap<>(fields).forEach(copy::put);
+        return copy.build();
     }
 
     /** Creates a map from names and their values. If a name occurs twice, its last value counts. */
@@ -55,6 +47,33 @@ final class SortedFields extends AbstractMap<String, Value> {
             }
         }
         return new SortedFields(names.toArray(new String[0]), values.toArray(new Value[0]));
+    }
+
+    /** Collects fields in any order. If a name occurs twice, its last value counts. */
+    static final class Builder {
+        private String[] names = new String[16];
+        private Value[] values = new Value[16];
+        private int size;
+
+        void put(String name, Value value) {
+            int at = Arrays.binarySearch(names, 0, size, name);
+            if (at < 0) {
+                at = -at - 1;
+                if (size == names.length) {
+                    names = Arrays.copyOf(names, 2 * size);
+                    values = Arrays.copyOf(values, 2 * size);
+                }
+                System.arraycopy(names, at, names, at + 1, size - at);
+                System.arraycopy(values, at, values, at + 1, size - at);
+                size++;
+                names[at] = name;
+            }
+            values[at] = value;
+        }
+
+        SortedFields build() {
+            return new SortedFields(Arrays.copyOf(names, size), Arrays.copyOf(values, size));
+        }
     }
 
     /** Returns a copy with a field added or replaced. */
@@ -96,7 +115,22 @@ final class SortedFields extends AbstractMap<String, Value> {
 
     @Override
     public Collection<Value> values() {
-        return Collections.unmodifiableList(Arrays.asList(values));
+        return new AbstractCollection<>() {
+            @Override
+            public int size() {
+                return values.length;
+            }
+
+            @Override
+            public Iterator<Value> iterator() {
+                return Arrays.asList(values).iterator();
+            }
+        };
+    }
+
+    @Override
+    public Set<String> keySet() {
+        return new Names(names);
     }
 
     @Override
@@ -146,5 +180,33 @@ final class SortedFields extends AbstractMap<String, Value> {
     @Override
     public int hashCode() {
         return super.hashCode();
+    }
+
+    private static final class Names extends AbstractSet<String> {
+        private final String[] sorted;
+
+        Names(String[] sorted) {
+            this.sorted = sorted;
+        }
+
+        @Override
+        public int size() {
+            return sorted.length;
+        }
+
+        @Override
+        public Iterator<String> iterator() {
+            return Arrays.asList(sorted).iterator();
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Names that ? Arrays.equals(sorted, that.sorted) : super.equals(other);
+        }
+
+        @Override
+        public int hashCode() {
+            return super.hashCode();
+        }
     }
 }

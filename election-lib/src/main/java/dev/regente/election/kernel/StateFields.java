@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class StateFields {
-    private final Map<String, Value> kept = new TreeMap<>();
+    private final SortedFields.Builder kept = new SortedFields.Builder();
     /** The saved state, or null when saving. */
     private final Value.@Nullable Rec state;
 
@@ -45,7 +44,7 @@ public final class StateFields {
     public static Value.Rec save(String name, Part part) {
         StateFields fields = new StateFields(null);
         part.fields(fields);
-        return new Value.Rec(name, fields.kept);
+        return new Value.Rec(name, fields.kept.build());
     }
 
     /** Restores the fields of {@code part} from {@code saved}. */

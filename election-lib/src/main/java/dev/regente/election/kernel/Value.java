@@ -215,7 +215,9 @@ public sealed interface Value {
     /** Returns a sequence of the items in their order, each converted by {@code each}. */
     static <T> Seq seq(Iterable<T> items, Function<? super T, ? extends Value> each) {
         List<Value> values = new ArrayList<>();
-        items.forEach(item -> values.add(each.apply(item)));
+        for (T item : items) {
+            values.add(each.apply(item));
+        }
         return new Seq(values);
     }
 }

@@ -6,10 +6,12 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.StateFields;
+import dev.regente.election.kernel.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -36,6 +38,9 @@ public final class LocalNode {
 
     private Host<ElectionMessage> host;
     private Roster roster;
+    /** The roster that was last saved, and its value. A trace saves the state after each event. */
+    private transient Map.Entry<Roster, Value> savedRoster;
+
     private long identity;
     private int boot;
     private boolean started;
@@ -241,7 +246,7 @@ public final class LocalNode {
         boot = state.integer("boot", boot);
         started = state.flag("started", started);
         Roster before = roster;
-        roster = state.value("roster", roster, Roster::toValue, Roster::fromValue);
+        roster = state.value("roster", roster, this::toValue, Roster::fromValue);
         if (!roster.equals(before)) {
             updatePeerLists();
         }
@@ -255,6 +260,13 @@ public final class LocalNode {
                 ? state.integer("quorum", quorum)
                 : settings.roster().quorum();
         deadlines.saveOrRestoreFields(state);
+    }
+
+    private Value toValue(Roster members) {
+        if (savedRoster == null || !savedRoster.getKey().equals(members)) {
+            savedRoster = Map.entry(members, members.toValue());
+        }
+        return savedRoster.getValue();
     }
 
     /** Converts nanoseconds to milliseconds for an explanation. A negative duration becomes 0. */

@@ -1,6 +1,7 @@
 package dev.regente.election.protocol;
 
 import dev.regente.election.kernel.Value;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -35,21 +36,6 @@ public final class StateFlattener {
         return flat.lines;
     }
 
-    /** Returns the number of values in a state, including its records and sequences. It never has more lines. */
-    private static int countValues(Value state) {
-        int count = 1;
-        if (state instanceof Value.Rec rec) {
-            for (Value field : rec.fields().values()) {
-                count += countValues(field);
-            }
-        } else if (state instanceof Value.Seq seq) {
-            for (Value item : seq.items()) {
-                count += countValues(item);
-            }
-        }
-        return count;
-    }
-
     /**
      * Returns the changes between two flattened states: each changed path with its new text, or with null if the path
      * was removed.
@@ -74,47 +60,101 @@ public final class StateFlattener {
      * converted to text.
      */
     public static Map<String, String> diff(Value before, Value after) {
+        if (!(before instanceof Value.Rec old && after instanceof Value.Rec now && haveSameNames(old, now))) {
+            return diff(flatten(before), flatten(after));
+        }
         Map<String, String> change = new TreeMap<>();
-        addChanges("", before, after, change);
+        Iterator<Value> olds = old.fields().values().iterator(); // both are sorted by name
+        now.fields().forEach((name, field) -> {
+            Value was = olds.next();
+            if (!field.equals(was)) {
+                Comparison comparison = new Comparison();
+                if (!name.isEmpty() && comparison.compare(was, field)) {
+                    comparison.changes.forEach(line -> change.put(name + line.path(), line.text()));
+                } else {
+                    change.putAll(diff(flatten(name, was), flatten(name, field)));
+                }
+            }
+        });
         return change;
     }
 
-    /** Descends as far as both values have the same shape, and flattens only what differs there. */
-    private static void addChanges(String path, Value before, Value after, Map<String, String> change) {
-        if (before instanceof Value.Rec old
-                && after instanceof Value.Rec now
-                && !now.fields().isEmpty()
-                && old.fields().keySet().equals(now.fields().keySet())) {
-            Iterator<Value> olds = old.fields().values().iterator(); // both are sorted by name
-            now.fields().forEach((name, field) -> {
-                Value was = olds.next();
-                if (field.equals(was)) {
-                    return;
+    /** Returns whether two records have fields, and under the same names. */
+    private static boolean haveSameNames(Value.Rec one, Value.Rec other) {
+        return !one.fields().isEmpty()
+                && one.fields().keySet().equals(other.fields().keySet());
+    }
+
+    /** Finds the changed lines of two values of the same shape, without writing the paths and texts of equal lines. */
+    private static final class Comparison {
+        private final List<Line> changes = new ArrayList<>();
+        private int lines;
+
+        private record Line(String path, String text) {}
+
+        /** Adds the changed lines, with paths that begin below the values. Returns false if their shapes differ. */
+        boolean compare(Value before, Value after) {
+            if (lines >= MAX_LINES) {
+                return true;
+            }
+            if (isOneLine(before) || isOneLine(after)) {
+                lines++;
+                return after.equals(before) || compareLines(before, after);
+            }
+            if (before instanceof Value.Rec old && after instanceof Value.Rec now) {
+                return haveSameNames(old, now) && compareFields(old, now);
+            }
+            return before instanceof Value.Seq old
+                    && after instanceof Value.Seq now
+                    && old.items().size() == now.items().size()
+                    && compareItems(old.items(), now.items());
+        }
+
+        private boolean compareLines(Value before, Value after) {
+            if (!isOneLine(before) || !isOneLine(after)) {
+                return false;
+            }
+            String text = formatLine(after);
+            if (!text.equals(formatLine(before))) {
+                changes.add(new Line("", text));
+            }
+            return true;
+        }
+
+        private boolean compareFields(Value.Rec before, Value.Rec after) {
+            Iterator<Value> olds = before.fields().values().iterator();
+            Iterator<String> names = after.fields().keySet().iterator();
+            for (Value field : after.fields().values()) {
+                String name = names.next();
+                int known = changes.size();
+                if (!compare(olds.next(), field)) {
+                    return false;
                 }
-                if (path.isEmpty() && Math.max(countValues(was), countValues(field)) > MAX_LINES) {
-                    // Where a long part is cut off depends on its equal lines too.
-                    change.putAll(diff(flatten(name, was), flatten(name, field)));
-                } else {
-                    addChanges(childPath(path, name), was, field, change);
-                }
-            });
-        } else if (!path.isEmpty()
-                && before instanceof Value.Seq old
-                && after instanceof Value.Seq now
-                && old.items().size() == now.items().size()
-                && !fitsOnOneLine(old.items())
-                && !fitsOnOneLine(now.items())) {
-            for (int i = 0; i < now.items().size(); i++) {
-                if (!now.items().get(i).equals(old.items().get(i))) {
-                    addChanges(
-                            path + "[" + i + "]",
-                            old.items().get(i),
-                            now.items().get(i),
-                            change);
+                if (changes.size() > known) {
+                    prefixPaths(known, "." + name);
                 }
             }
-        } else {
-            change.putAll(diff(flatten(path, before), flatten(path, after)));
+            return true;
+        }
+
+        private boolean compareItems(List<Value> before, List<Value> after) {
+            for (int i = 0; i < after.size(); i++) {
+                int known = changes.size();
+                if (!compare(before.get(i), after.get(i))) {
+                    return false;
+                }
+                if (changes.size() > known) {
+                    prefixPaths(known, "[" + i + "]");
+                }
+            }
+            return true;
+        }
+
+        private void prefixPaths(int from, String step) {
+            for (int i = from; i < changes.size(); i++) {
+                Line line = changes.get(i);
+                changes.set(i, new Line(step + line.path(), line.text()));
+            }
         }
     }
 
@@ -125,38 +165,33 @@ public final class StateFlattener {
     private void addLines(String path, Value value) {
         if (lines.size() >= MAX_LINES) {
             lines.put("…", "more than " + MAX_LINES + " lines");
-        } else if (value instanceof Value.Rec rec && !rec.fields().isEmpty()) {
+        } else if (isOneLine(value)) {
+            lines.put(path.isEmpty() ? "value" : path, formatLine(value));
+        } else if (value instanceof Value.Rec rec) {
             rec.fields().forEach((name, field) -> addLines(childPath(path, name), field));
-        } else if (value instanceof Value.Seq seq && !seq.items().isEmpty()) {
-            List<Value> items = seq.items();
-            if (fitsOnOneLine(items)) {
-                putLine(path, items.toString());
-            } else {
-                for (int i = 0; i < items.size() && lines.size() < MAX_LINES; i++) {
-                    addLines(path + "[" + i + "]", items.get(i));
+        } else {
+            List<Value> items = ((Value.Seq) value).items();
+            for (int i = 0; i < items.size() && lines.size() < MAX_LINES; i++) {
+                addLines(path + "[" + i + "]", items.get(i));
+            }
+        }
+    }
+
+    /** Returns whether a value is written on one line, and not field by field or item by item. */
+    private static boolean isOneLine(Value value) {
+        if (value instanceof Value.Seq seq) {
+            for (Value item : seq.items()) {
+                if (!(item instanceof Value.Num) && !(item instanceof Value.Text)) {
+                    return false;
                 }
             }
-        } else if (value instanceof Value.Bytes bytes) {
-            putLine(path, formatHex(bytes));
-        } else {
-            putLine(path, value.toString());
         }
+        return !(value instanceof Value.Rec rec) || rec.fields().isEmpty();
     }
 
-    private void putLine(String path, String text) {
-        lines.put(
-                path.isEmpty() ? "value" : path,
-                text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "… (" + text.length() + ")");
-    }
-
-    /** Returns whether a sequence is written on one line. */
-    private static boolean fitsOnOneLine(List<Value> items) {
-        for (Value item : items) {
-            if (!(item instanceof Value.Num) && !(item instanceof Value.Text)) {
-                return false;
-            }
-        }
-        return true;
+    private static String formatLine(Value value) {
+        String text = value instanceof Value.Bytes bytes ? formatHex(bytes) : value.toString();
+        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "… (" + text.length() + ")";
     }
 
     private static String formatHex(Value.Bytes bytes) {

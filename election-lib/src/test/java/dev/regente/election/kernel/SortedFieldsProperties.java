@@ -19,7 +19,7 @@ class SortedFieldsProperties {
 
     @Property(tries = 300)
     void fieldsBehaveLikeSortedMap(
-            @ForAll @Size(max = 12) List<@AlphaChars @StringLength(max = 2) String> names, @ForAll boolean lastExtra) {
+            @ForAll @Size(max = 40) List<@AlphaChars @StringLength(max = 2) String> names, @ForAll boolean lastExtra) {
         Map<String, Value> expected = new TreeMap<>();
         Value.Rec oneByOne = Value.rec("r");
         List<Value> values = new ArrayList<>();
@@ -33,11 +33,24 @@ class SortedFieldsProperties {
                 .collect(expected.size() < names.size())
                 .coverage(tries -> tries.check(true).percentage(share -> share >= 30));
 
+        Value.Rec saved = StateFields.save("r", state -> {
+            for (int i = 0; i < names.size(); i++) {
+                state.number(names.get(i), i);
+            }
+        });
+
         for (Map<String, Value> fields : List.of(
-                oneByOne.fields(), SortedFields.of(names, values), new Value.Rec("r", Map.copyOf(expected)).fields())) {
+                saved.fields(),
+                oneByOne.fields(),
+                SortedFields.of(names, values),
+                new Value.Rec("r", Map.copyOf(expected)).fields())) {
             assertThat(fields).isEqualTo(expected).hasSameHashCodeAs(expected).hasToString(expected.toString());
             assertThat(expected).isEqualTo(fields);
             assertThat(fields.keySet()).containsExactlyElementsOf(expected.keySet());
+            assertThat(fields.keySet())
+                    .isEqualTo(expected.keySet())
+                    .isEqualTo(saved.fields().keySet());
+            assertThat(fields.values()).containsExactlyElementsOf(expected.values());
             List<String> visited = new ArrayList<>();
             fields.forEach((name, value) -> visited.add(name));
             assertThat(visited).containsExactlyElementsOf(expected.keySet());
@@ -55,6 +68,8 @@ class SortedFieldsProperties {
         Map<String, Value> fields = Value.rec("r").with("a", 1).fields();
         assertThatThrownBy(() -> fields.put("a", Value.of(2))).isInstanceOf(UnsupportedOperationException.class);
         assertThatThrownBy(() -> fields.remove("a")).isInstanceOf(UnsupportedOperationException.class);
+        assertThatThrownBy(() -> fields.keySet().remove("a")).isInstanceOf(UnsupportedOperationException.class);
+        assertThatThrownBy(() -> fields.values().clear()).isInstanceOf(UnsupportedOperationException.class);
         assertThatThrownBy(fields::clear).isInstanceOf(UnsupportedOperationException.class);
     }
 }

@@ -14,6 +14,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.statistics.Statistics;
 
 class StateFlattenerProperties {
@@ -45,6 +46,28 @@ class StateFlattenerProperties {
                 .isEqualTo(StateFlattener.diff(StateFlattener.flatten(before), StateFlattener.flatten(after)));
         assertThat(StateFlattener.diff(one, after))
                 .isEqualTo(StateFlattener.diff(StateFlattener.flatten(one), StateFlattener.flatten(after)));
+    }
+
+    /** The two values lie near the place where the part is cut off. */
+    @Property(tries = 300)
+    void changeOfLongPartEqualsChangeOfItsLines(
+            @ForAll("values") Value one, @ForAll("values") Value other, @ForAll @IntRange(max = 5) int linesLeft) {
+        Value item = Value.rec("item").with("number", 1);
+        Value.Rec part = Value.rec("part")
+                .with("early", new Value.Seq(Collections.nCopies(StateFlattener.MAX_LINES - linesLeft, item)));
+        Value before = Value.rec("node").with("part", part.with("late", one).with("z", 1));
+        Value after = Value.rec("node").with("part", part.with("late", other).with("z", 2));
+
+        assertThat(StateFlattener.diff(before, after))
+                .isEqualTo(StateFlattener.diff(StateFlattener.flatten(before), StateFlattener.flatten(after)));
+    }
+
+    @Example
+    void renamedFieldIsRemovedAndAdded() {
+        Value before = Value.rec("node").with("part", Value.rec("part").with("a", 1));
+        Value after = Value.rec("node").with("part", Value.rec("part").with("b", 1));
+
+        assertThat(StateFlattener.diff(before, after)).hasToString("{part.a=null, part.b=1}");
     }
 
     @Example
