@@ -181,6 +181,9 @@ final class SimKernelHost<M> implements Host<M> {
     }
 
     boolean hasRunningTimer() {
+        if (recentTimer != null && recentTimer.running) {
+            return true;
+        }
         for (Timer timer : allTimers()) {
             if (timer.running) {
                 return true;

@@ -18,6 +18,12 @@ import java.util.function.Function;
  * numbers, strings, lists, sets, maps, arrays and {@link Value}; other objects are hashed by their {@code toString()}.
  */
 public final class StableHash {
+    private static final long COLLECTION = 0x7365L;
+    private static final long NUM = ofText("Num");
+    private static final long TEXT = ofText("Text");
+    private static final long SEQ = ofText("Seq");
+    private static final long REC = ofText("Rec");
+
     /**
      * Caches, for each record class, how to hash its records. The map is replaced by a copy on each change. If two
      * threads do so at once and an entry is lost, that entry is simply computed again.
@@ -49,12 +55,12 @@ public final class StableHash {
         if (value instanceof Enum<?> constant) {
             return ofText(constant.name());
         }
+        if (value instanceof Value saved) {
+            return hashValue(saved);
+        }
         if (value instanceof Record) {
             RecordHasher shape = shapes.get(value.getClass());
             return (shape == null ? createAndCacheRecordHasher(value.getClass()) : shape).hash(value);
-        }
-        if (value instanceof Value.Bytes bytes) {
-            return of(bytes.toArray());
         }
         return hashComposite(value);
     }
@@ -72,18 +78,44 @@ public final class StableHash {
         return SplitMix64.mix(hash * 31 + next);
     }
 
+    /** Hashes a value like any other record, but without reading its components into arrays: states are large. */
+    private static long hashValue(Value value) {
+        if (value instanceof Value.Num num) {
+            return combine(NUM, hashWholeNumber(num.value()));
+        }
+        if (value instanceof Value.Rec rec) {
+            long fields = COLLECTION;
+            for (Map.Entry<String, Value> field : rec.fields().entrySet()) {
+                fields += combine(ofText(field.getKey()), hashValue(field.getValue()));
+            }
+            return combine(combine(REC, of(rec.name())), SplitMix64.mix(fields));
+        }
+        if (value instanceof Value.Seq seq) {
+            long items = COLLECTION;
+            for (Value item : seq.items()) {
+                items = combine(items, hashValue(item));
+            }
+            return combine(SEQ, items);
+        }
+        return value instanceof Value.Text text ? combine(TEXT, of(text.value())) : of(((Value.Bytes) value).toArray());
+    }
+
+    private static long hashWholeNumber(long number) {
+        return SplitMix64.mix(number + 0x6E75L);
+    }
+
     private static long hashScalar(Object value) {
         if (value instanceof Double || value instanceof Float) {
             return SplitMix64.mix(Double.doubleToLongBits(((Number) value).doubleValue()));
         }
         if (value instanceof Long || value instanceof Integer || value instanceof Short || value instanceof Byte) {
-            return SplitMix64.mix(((Number) value).longValue() + 0x6E75L);
+            return hashWholeNumber(((Number) value).longValue());
         }
         return ofText(value.toString());
     }
 
     private static long hashComposite(Object value) {
-        long hash = 0x7365L;
+        long hash = COLLECTION;
         if (value instanceof List<?> list) {
             for (int i = 0; i < list.size(); i++) {
                 hash = combine(hash, of(list.get(i)));

@@ -56,9 +56,9 @@ final class ProgressChecks implements Checker {
             unfinishedWrites.remove(o.node(), done.ticket());
         }
         o.written().forEach(write -> unfinishedWrites.put(o.node(), write.ticket()));
-        if (kernel.whyIneligible() == null
+        if (!((Simulation) world).hasRunningTimer(o.node(), ElectionProgram.PART)
                 && !unfinishedWrites.containsKey(o.node())
-                && !((Simulation) world).hasRunningTimer(o.node(), ElectionProgram.PART)) {
+                && kernel.whyIneligible() == null) {
             world.violation(
                     PropertyType.NO_ENDLESS_WAIT.key(),
                     o.node(),

@@ -26,6 +26,10 @@ class StableHashTest {
         assertThat(Long.toHexString(StableHash.of(mixed))).isEqualTo("6a61dcd7b43a682");
         assertThat(Long.toHexString(StableHash.of(Value.rec("R").with("x", 1).with("y", "z"))))
                 .isEqualTo("50e11ea4ddc81f4e");
+        List<Value> items =
+                List.of(Value.of(-1), Value.of(new byte[] {1, 2}), Value.rec("E"), new Value.Seq(List.of()));
+        assertThat(Long.toHexString(StableHash.of(Value.rec("R").with("items", new Value.Seq(items)))))
+                .isEqualTo("6dba0773781b8a09");
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
@@ -36,8 +35,8 @@ class KnownRecordsTest {
     @Test
     void everyMessageIsReadAsByReflection() throws Exception {
         List<Class<?>> records = new ArrayList<>(publishedMessages());
-        for (Class<?> outer : List.of(
-                Value.class, Explanation.class, ElectionMessage.class, ElectionAsk.class, ElectionNotice.class)) {
+        for (Class<?> outer :
+                List.of(Explanation.class, ElectionMessage.class, ElectionAsk.class, ElectionNotice.class)) {
             records.add(outer);
             records.addAll(List.of(outer.getDeclaredClasses()));
         }
