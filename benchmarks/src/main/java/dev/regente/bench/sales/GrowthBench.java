@@ -133,13 +133,24 @@ public final class GrowthBench extends AbstractBenchmark {
         return step.command().startsWith("sales");
     }
 
+    /** Returns the options with which the regente script runs the command. */
+    private static List<String> listJvmOptions(Step step) {
+        if (isOfSales(step)) {
+            return MeasuredProcess.CLIENT_OPTIONS;
+        }
+        List<String> options = List.of("-Xmx2g", "-Duser.language=en");
+        return step.command().matches("sim replay .* --(html|trace).*")
+                ? CommandLineArguments.of(options, "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000")
+                : options;
+    }
+
     private MeasuredProcess.Cost run(Step step, Path directory, int count) throws IOException, InterruptedException {
         List<String> words = Stream.of(step.command().split(" "))
                 .map(word -> word.equals("ID") ? importId : word.replace("DIR", directory.toString()))
                 .toList();
         MeasuredProcess.Cost cost = MeasuredProcess.run(
                 directory,
-                isOfSales(step) ? MeasuredProcess.CLIENT_OPTIONS : List.of("-Xmx2g", "-Duser.language=en"),
+                listJvmOptions(step),
                 System.getProperty("java.class.path"),
                 "dev.regente.cli.Main",
                 isOfSales(step)
