@@ -12,7 +12,7 @@
 
   <artifactId>election-spring-boot-starter</artifactId>
   <name>Regente starter for Spring Boot</name>
-  <description>An election as a bean, for Spring Boot 3 and 4</description>
+  <description>An election as a bean, for Spring Boot 3.5 and 4</description>
 
   <properties>
     <!-- Compiled against the oldest that is supported: what it calls is there in the newer ones too. The application has its own. -->

@@ -6,7 +6,6 @@ import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import static dev.regente.applications.Instances.health;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.regente.election.NotLeaderException;
 import java.time.Duration;
@@ -25,7 +24,6 @@ import org.springframework.kafka.listener.CommonContainerStoppingErrorHandler;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
-import org.springframework.util.ClassUtils;
 
 /** A leader-only listener on a real Kafka. */
 class KafkaListenerIT extends ListenerContract {
@@ -215,9 +213,6 @@ class KafkaListenerIT extends ListenerContract {
 
     @Test
     void transferWaitsForHandlerOfContainerThatTheApplicationHasStopped() throws Exception {
-        assumeTrue(
-                ClassUtils.isPresent("org.springframework.kafka.event.ConcurrentContainerStoppedEvent", null),
-                "before Spring Kafka 3.3 a stopped container forgets its consumers");
         checkTransferWaitsForHandlerOfStoppedContainer();
     }
 }

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -161,9 +160,7 @@ class QuietLogIT {
         }
         List<String> lines = warnings.drain();
         assertThat(lines).contains("tomcat: a problem");
-        // The Micrometer of the oldest Spring Boot does not warn of duplicates.
-        assertThat(lines.stream().anyMatch(line -> line.contains("already registered") && line.contains("'own'")))
-                .isEqualTo(!SpringBootVersion.getVersion().startsWith("3.0."));
+        assertThat(lines).anyMatch(line -> line.contains("already registered") && line.contains("'own'"));
     }
 
     /** Starts the instances for the first time, renews the token, transfers the leadership, and stops each leader in turn. */

@@ -16,7 +16,6 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.env.Environment;
 
@@ -29,24 +28,17 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean(LeaderOnlyJobs.class)
 public class ComponentsAutoConfiguration {
 
-    /**
-     * Applies only if there are {@link LeaderOnly} beans. The condition is on a class because, on a method, Spring Boot
-     * before 3.4 would also require a bean of the method's return type.
-     */
-    @Configuration(proxyBeanMethods = false)
+    /** Replaces Spring Boot's lifecycle processor with one that does not start the {@link LeaderOnly} beans. */
+    @Bean
     @ConditionalOnBean(annotation = LeaderOnly.class, search = SearchStrategy.CURRENT)
-    static class WithAnnotatedBeans {
-        /** Replaces Spring Boot's lifecycle processor with one that does not start the {@link LeaderOnly} beans. */
-        @Bean
-        @ConditionalOnMissingBean(name = "lifecycleProcessor", search = SearchStrategy.CURRENT)
-        DefaultLifecycleProcessor lifecycleProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
-            DefaultLifecycleProcessor processor = new ComponentFinder.SkippingLifecycleProcessor(beans);
-            processor.setTimeoutPerShutdownPhase(new NodeSettings(environment)
-                    .read("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
-                    .orElse(Duration.ofSeconds(30))
-                    .toMillis());
-            return processor;
-        }
+    @ConditionalOnMissingBean(name = "lifecycleProcessor", search = SearchStrategy.CURRENT)
+    DefaultLifecycleProcessor lifecycleProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
+        DefaultLifecycleProcessor processor = new ComponentFinder.SkippingLifecycleProcessor(beans);
+        processor.setTimeoutPerShutdownPhase(new NodeSettings(environment)
+                .read("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
+                .orElse(Duration.ofSeconds(30))
+                .toMillis());
+        return processor;
     }
 
     @Bean

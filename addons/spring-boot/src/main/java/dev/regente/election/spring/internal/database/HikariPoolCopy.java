@@ -8,21 +8,17 @@ import java.sql.SQLException;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.ClassUtils;
 
 /**
  * A small connection pool with the settings of the application's HikariCP pool. It reads the credentials from that pool
  * for each new connection, because they may rotate.
  */
-public sealed class HikariPoolCopy extends HikariDataSource {
+public final class HikariPoolCopy extends HikariDataSource {
     /**
      * The longest wait for a connection. It is passed to each call instead of being set as HikariCP's {@code
      * connectionTimeout}, because that setting would also become the login timeout of all JDBC drivers in this JVM.
      */
     private static final long BORROW_MILLIS = 1_000;
-
-    private static final boolean HAS_CREDENTIALS =
-            ClassUtils.isPresent("com.zaxxer.hikari.util.Credentials", HikariPoolCopy.class.getClassLoader());
 
     final HikariDataSource original;
     /** The database user under which the open connections were made. */
@@ -65,7 +61,7 @@ public sealed class HikariPoolCopy extends HikariDataSource {
             return null;
         }
         HikariDataSource original = application.unwrap(HikariDataSource.class);
-        HikariPoolCopy copy = create(original, purpose, maxSize);
+        HikariPoolCopy copy = new HikariPoolCopy(original, purpose, maxSize);
         boolean isKept = false;
         try {
             isKept = !copy.usesSerializableIsolation();
@@ -77,16 +73,10 @@ public sealed class HikariPoolCopy extends HikariDataSource {
         if (!isKept) {
             // Regente's statements do not need serializable isolation. At that level, a heartbeat that renews a
             // scheduled job's lock would abort that job's own transaction.
-            copy = create(original, purpose, maxSize);
+            copy = new HikariPoolCopy(original, purpose, maxSize);
             copy.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         }
         return copy;
-    }
-
-    private static HikariPoolCopy create(HikariDataSource original, String purpose, int maxSize) {
-        return HAS_CREDENTIALS
-                ? WithCredentials.create(original, purpose, maxSize)
-                : new HikariPoolCopy(original, purpose, maxSize);
     }
 
     /**
@@ -139,23 +129,8 @@ public sealed class HikariPoolCopy extends HikariDataSource {
         return original.getPassword();
     }
 
-    /**
-     * The pool copy for HikariCP 6 and later, which reads the user and password as one {@link Credentials} object. It
-     * is a separate class because earlier versions lack that type. They inspect all getters of a pool for their debug
-     * log, and would fail on a getter that returns it.
-     */
-    private static final class WithCredentials extends HikariPoolCopy {
-        private WithCredentials(HikariDataSource original, String purpose, int maxSize) {
-            super(original, purpose, maxSize);
-        }
-
-        private static HikariPoolCopy create(HikariDataSource original, String purpose, int maxSize) {
-            return new WithCredentials(original, purpose, maxSize);
-        }
-
-        @Override
-        public Credentials getCredentials() {
-            return original.getCredentials();
-        }
+    @Override
+    public Credentials getCredentials() {
+        return original.getCredentials();
     }
 }

@@ -183,7 +183,7 @@ final class FencedTransaction implements TransactionSynchronization {
      * call {@link #beforeCommit} of a newly registered callback, so the token would never be checked.
      *
      * <p>The method walks the stack, because the alternatives are less safe. Spring has no query for the stage of a
-     * commit. Its {@code TransactionExecutionListener} exists only since 6.1, and is called only after the {@code
+     * commit. Its {@code TransactionExecutionListener} is called only after the {@code
      * beforeCommit} callbacks. A callback of our own would have to be registered in advance, in every transaction of
      * every manager. The stack is reliable, because a transaction manager calls application code only through
      * callbacks.

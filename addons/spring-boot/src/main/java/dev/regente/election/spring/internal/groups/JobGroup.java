@@ -28,7 +28,7 @@ public final class JobGroup implements PausableWork {
     private final Duration stopTimeout;
     private final RunningWork work = new RunningWork();
     private volatile boolean isUsed;
-    /** Kept because the scheduler of Spring 6.0 still runs while beans are destroyed, when no bean may be looked up. */
+    /** Kept because a method may still be called while beans are destroyed, when no bean may be looked up. */
     private volatile @Nullable LeaderElection connected;
 
     public JobGroup(Supplier<@Nullable LeaderElection> election, Duration stopTimeout) {

@@ -3,7 +3,6 @@ package dev.regente.election.spring.internal.jobs;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.ScheduledTask;
@@ -21,8 +20,6 @@ import org.springframework.scheduling.support.PeriodicTrigger;
  */
 public final class CatchUpTask implements SchedulingAwareRunnable {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-    /** The attribute of {@link Scheduled} that names the scheduler, since Spring 6.1. */
-    private static final String SCHEDULER = "scheduler";
 
     private final String name;
     private final Runnable check;
@@ -36,10 +33,8 @@ public final class CatchUpTask implements SchedulingAwareRunnable {
 
     private static @Nullable String findSchedulerName(Method method) {
         return SpringSchedule.findAnnotations(method).stream()
-                .map(scheduled ->
-                        AnnotationUtils.getAnnotationAttributes(scheduled).get(SCHEDULER))
-                .filter(name -> name != null && !name.equals(""))
-                .map(Object::toString)
+                .map(Scheduled::scheduler)
+                .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElse(null);
     }

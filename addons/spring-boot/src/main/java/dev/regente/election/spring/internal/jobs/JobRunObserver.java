@@ -15,7 +15,7 @@ import org.springframework.scheduling.support.ScheduledTaskObservationDocumentat
 /**
  * Records Spring's observation {@code tasks.scheduled.execution}, the source of metrics and traces, once for each
  * actual run of a leader-only job. Spring itself would record it for each call by the scheduler, even on a follower,
- * where the call does nothing. Requires Spring 6.1 or later.
+ * where the call does nothing.
  */
 final class JobRunObserver {
     private JobRunObserver() {}

@@ -165,9 +165,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
      */
     public void onSchedulingStarted(ScheduledTaskRegistrar registrar) {
         scheduler = registrar;
-        if (SpringRunReporter.HAS_OBSERVATIONS) {
-            JobRunObserver.suppressSchedulerObservations(registrar, beans, this::isJob);
-        }
+        JobRunObserver.suppressSchedulerObservations(registrar, beans, this::isJob);
         methods.forEach(this::connectToScheduler);
     }
 

@@ -79,10 +79,7 @@ public final class SchedulerCallDetector implements BeanPostProcessor, BeanFacto
         return LOWEST_PRECEDENCE;
     }
 
-    /**
-     * Wraps the bean if it is Spring's processor of {@code @Scheduled}. This must happen before the processor is
-     * initialized; otherwise Spring 6.0 would send each application event to both the processor and its wrapper.
-     */
+    /** Wraps the bean if it is Spring's processor of {@code @Scheduled}. */
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
         wrapRemainingProcessors(bean);

@@ -5,10 +5,8 @@ import dev.regente.election.spring.LeaderOnly;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
-import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -19,35 +17,20 @@ import org.springframework.util.ReflectionUtils;
  */
 final class SpringRunReporter {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
-    /** Whether Spring has observations of scheduled methods, which version 6.1 added. */
-    static final boolean HAS_OBSERVATIONS =
-            isClassPresent("org.springframework.scheduling.support.ScheduledTaskObservationContext");
-    /** Whether Spring records the outcome of a task's last run, which version 6.2 added. */
-    private static final boolean HAS_OUTCOMES =
-            isClassPresent("org.springframework.scheduling.config.TaskExecutionOutcome");
 
     private final LeaderOnlyMethod method;
     private final ScheduledTaskRegistrar registrar;
-    private final @Nullable TaskOutcomePublisher outcome;
+    private final TaskOutcomePublisher outcome;
 
     SpringRunReporter(LeaderOnlyMethod method, ScheduledTaskRegistrar registrar, SpringTasks tasks) {
         this.method = method;
         this.registrar = registrar;
-        this.outcome = HAS_OUTCOMES ? new TaskOutcomePublisher(tasks) : null;
-    }
-
-    private static boolean isClassPresent(String type) {
-        return ClassUtils.isPresent(type, SpringRunReporter.class.getClassLoader());
+        this.outcome = new TaskOutcomePublisher(tasks);
     }
 
     /** Runs the work and reports it. Rethrows the work's exception. */
     void runAndReport(Callable<?> work) throws Exception {
-        Callable<?> observed = HAS_OBSERVATIONS ? () -> JobRunObserver.runAndObserve(registrar, method, work) : work;
-        if (outcome == null) {
-            observed.call();
-        } else {
-            outcome.runAndRecord(observed);
-        }
+        outcome.runAndRecord(() -> JobRunObserver.runAndObserve(registrar, method, work));
     }
 
     /**
@@ -55,9 +38,7 @@ final class SpringRunReporter {
      * of its calls, even one that ran nothing.
      */
     void restoreLastOutcome() {
-        if (outcome != null) {
-            outcome.publishLastOutcome();
-        }
+        outcome.publishLastOutcome();
     }
 
     /**
@@ -65,7 +46,7 @@ final class SpringRunReporter {
      * as a success, so if the last run failed, this method submits a task that restores the failure afterwards.
      */
     void restoreFailureAfterThisCall() {
-        if (outcome != null && outcome.hasFailed()) {
+        if (outcome.hasFailed()) {
             trySubmit(outcome::publishLastOutcome);
         }
     }

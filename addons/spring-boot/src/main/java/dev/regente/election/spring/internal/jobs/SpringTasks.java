@@ -53,10 +53,7 @@ final class SpringTasks {
     }
 
     private boolean callsMethod(ScheduledTask task) {
-        Runnable given = task.getTask().getRunnable();
-        // Spring wraps the runnable since version 6.2.
-        Object unwrapped = given instanceof ScheduledMethodRunnable ? given : readField(given, WRAPPED_FIELD);
-        if (!(unwrapped instanceof ScheduledMethodRunnable call)) {
+        if (!(readField(task.getTask().getRunnable(), WRAPPED_FIELD) instanceof ScheduledMethodRunnable call)) {
             return false;
         }
         Object bean = call.getTarget();

@@ -11,7 +11,7 @@ import org.springframework.scheduling.config.TaskExecutionOutcome.Status;
 /**
  * Makes {@code /actuator/scheduledtasks} show the outcome of a job's last run on this instance. That endpoint reads the
  * outcome from Spring's {@code Task} objects, so this class writes it there. A {@code Task} has no setter for its
- * outcome, so that is set by reflection. Requires Spring 6.2 or later. Thread-safe.
+ * outcome, so that is set by reflection. Thread-safe.
  */
 final class TaskOutcomePublisher {
     private static final String OUTCOME_FIELD = "lastExecutionOutcome";
