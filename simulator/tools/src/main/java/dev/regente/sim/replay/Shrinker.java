@@ -41,6 +41,10 @@ import java.util.stream.Stream;
  * <p>A random choice is a recorded decision, such as the delay or loss of a message; its simplest value is zero. The
  * best run is the smallest failing run so far. A finding is a violation that occurred outside the algorithm's
  * assumptions.
+ *
+ * <p>An expectation under {@code leader-at}, {@code holds-at} or {@code sometimes} follows from the nodes, faults and
+ * settings of its scenario, and a correct algorithm misses it without them. So only the random choices of such a run are
+ * simplified.
  */
 public final class Shrinker {
     /**
@@ -74,6 +78,9 @@ public final class Shrinker {
     private boolean acceptsFindings;
 
     private String brokenAssumption;
+    /** If the property is a {@code leader-at}: who leads at its time in the original run, and must in the shrunk one. */
+    private Optional<List<NodeId>> wrongLeaders;
+
     private FailingRun best;
     /**
      * Caches how many settings of a scenario differ from their simplest value. The key is the scenario without its
@@ -172,6 +179,7 @@ public final class Shrinker {
                 first.violations().stream().noneMatch(each -> each.property().equals(property));
         brokenAssumption =
                 findViolation(first).map(Shrinker::findBrokenAssumption).orElse(null);
+        wrongLeaders = findLeadersAtExpectedTime(file.scenario(), Choices.replay(file.choices()));
         best = runAndMeasureFailure(file.scenario(), Choices.replay(file.choices()), Long.MAX_VALUE)
                 .orElseThrow(() -> new IllegalArgumentException("cannot shrink for " + property
                         + ", because another property is violated first; this run violates: "
@@ -187,6 +195,37 @@ public final class Shrinker {
     }
 
     private void runShrinkingPass() {
+        if (needsWholeScenario()) {
+            tryCandidate(best::scenario, MANY_RANDOM_TRIES);
+        } else {
+            simplifyScenario();
+        }
+        simplifyChoices();
+    }
+
+    private Expect.Goals goals() {
+        return file.scenario().expect().at(file.scenario().cluster().safety());
+    }
+
+    private boolean needsWholeScenario() {
+        return Stream.concat(goals().leaderAt().stream(), goals().holdsAt().stream())
+                        .anyMatch(goal -> goal.toString().equals(property))
+                || goals().sometimes().stream().anyMatch(what -> property.equals("sometimes " + what));
+    }
+
+    /** Returns who leads at the time of the {@code leader-at} that is the property; empty for any other property. */
+    private Optional<List<NodeId>> findLeadersAtExpectedTime(Scenario scenario, Choices choices) {
+        return goals().leaderAt().stream()
+                .filter(goal -> goal.toString().equals(property))
+                .findFirst()
+                .map(goal -> {
+                    ScenarioRun.Begun run = new ScenarioRun(system, scenario).begin(choices, false);
+                    run.simulation().run(goal.atNanos());
+                    return run.system().leaderView().leaders(run.simulation());
+                });
+    }
+
+    private void simplifyScenario() {
         tryCandidate(best.scenario().until(Math.max(1, best.atNanos())), toChoices(best.choices()));
         tryCandidate(() -> best.scenario().with(Expect.NOTHING));
         List<NodeId> highestFirst = new ArrayList<>(best.scenario().cluster().ids());
@@ -205,6 +244,9 @@ public final class Shrinker {
             long by = findEarliestFaultTime() / part / 1_000_000 * 1_000_000;
             tryCandidate(() -> ScenarioSimplifier.shiftFaultsEarlier(best.scenario(), by));
         }
+    }
+
+    private void simplifyChoices() {
         List<Choice> nonDefault = findNonZeroChoices(best.choices());
         Map<String, List<Long>> all = best.choices();
         minimize(nonDefault, some -> {
@@ -343,6 +385,10 @@ public final class Shrinker {
         }
         Map<String, List<Long>> candidate =
                 groupChoicesByLabel(outcome.choices().recording());
+        if (wrongLeaders.isPresent()
+                && !wrongLeaders.equals(findLeadersAtExpectedTime(scenario, toChoices(candidate)))) {
+            return Optional.empty();
+        }
         CausalHistory.HistorySize story = CausalHistory.runAndMeasureHistory(run, toChoices(candidate), found);
         int faults = scenario.faults().stream()
                 .mapToInt(fault -> fault instanceof Fault.Every ? FailingRunSize.RANDOM_FAULT_WEIGHT : 1)

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ShrinkerTest {
@@ -100,6 +101,42 @@ class ShrinkerTest {
         assertThat(shrunk.faults())
                 .as("the crash is why they do not agree; of nodes that do nothing at all there is nothing to learn")
                 .hasSize(1);
+    }
+
+    /** Each expectation fails because the leader is sticky. It would also fail without the restart, or without other nodes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"leader-at: { 3s: 3 }", "holds-at: { 3s: [leads(3)] }", "sometimes: [leader-changes(3)]"})
+    void expectationThatFollowsFromItsScenarioKeepsThatScenario(String expectation) {
+        Scenario scenario = ScenarioYaml.read("a return", """
+                until: 3s
+                cluster: { nodes: 3, initial-leader: 3 }
+                faults: [{ at: 100ms, crash: 3, for: 1s }]
+                expect: { %s }
+                """.formatted(expectation));
+
+        Shrinker.Result result = new Shrinker(RunFile.of(new ScenarioRun(scenario).run())).shrink();
+
+        assertThat(result.shrunk().scenario()).isEqualTo(scenario);
+        assertThat(result.after().unusual()).isLessThan(result.before().unusual());
+    }
+
+    /** With other losses nobody leads, which takes fewer steps and misses the expectation too. */
+    @Test
+    void runWithAWrongLeaderIsNotShrunkToOneWithoutALeader() {
+        Scenario scenario = ScenarioYaml.read("losses", """
+                until: 600ms
+                cluster: { nodes: 3 }
+                network: { loss: 20% }
+                expect: { leader-at: { 600ms: 1 } }
+                """);
+        ScenarioRun.Outcome original = new ScenarioRun(scenario).run();
+        assertThat(original.report().get("electedAtMillis")).isNotNull();
+
+        RunFile shrunk = new Shrinker(RunFile.of(original)).shrink().shrunk();
+
+        ScenarioRun.Outcome again = new ScenarioRun(shrunk.scenario()).run(Choices.replay(shrunk.choices()));
+        assertThat(again.report().get("finalLeader"))
+                .isEqualTo(original.report().get("finalLeader"));
     }
 
     @Test
