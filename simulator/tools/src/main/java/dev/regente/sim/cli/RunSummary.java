@@ -65,9 +65,7 @@ final class RunSummary {
             rest.remove("majorityAvailability");
         }
         List<String> lines = new ArrayList<>();
-        if (Boolean.FALSE.equals(rest.remove("stopped"))) {
-            lines.add("the event of stop did not come");
-        }
+        rest.remove("stopped");
         for (Row row : ROWS) {
             Object value = rest.remove(row.key());
             if (value != null) {

@@ -179,6 +179,15 @@ class EarnedRowsTest extends CommandTest {
         assertThat(rows.get(3)).contains("\"stopped\":false", "\"virtualMillis\":10000.0");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "sweep", "compare"})
+    void stopWhoseEventNeverComesIsALineThatDidNothing(String command) throws IOException {
+        assertThat(run(command, "until: 1s; stop: { when: crashed }")).isEqualTo(2);
+        assertThat(out + "" + err)
+                .contains("stop when crashed; the run reaches until first")
+                .doesNotContain("all held");
+    }
+
     @Test
     void warmUpHidesTheFirstElectionFromStopAndALaterFaultIsMissed() throws IOException {
         String scenario = "stop: { when: elected }; faults: [{ at: 3s, crash: leader }]";
