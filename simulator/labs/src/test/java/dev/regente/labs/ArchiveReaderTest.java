@@ -158,6 +158,24 @@ class ArchiveReaderTest {
                 .hasMessageStartingWith("t.tgz cannot be unpacked");
     }
 
+    /** The tar ends in a long name, in a file, or in the padding of that file. */
+    @ParameterizedTest
+    @ValueSource(ints = {515, 1_540, 1_800})
+    void tarThatEndsInsideAnEntryIsIncomplete(int length) throws IOException {
+        ByteArrayOutputStream whole = new ByteArrayOutputStream();
+        whole.write(tar("././@LongLink", 'L', "Ring.java\0".getBytes(UTF_8)));
+        whole.write(tar("cut", '0', SOURCE));
+        assertThatThrownBy(() -> sources("t.tar", Arrays.copyOf(whole.toByteArray(), length)))
+                .hasMessage("t.tar is incomplete: the archive ends too early");
+    }
+
+    @Test
+    void zipThatIsCutOffIsNotTakenForAnotherKindOfFile() {
+        assertThatThrownBy(() -> sources("t.zip", Arrays.copyOf(zip(UTF_8, "Ring.java"), 60)))
+                .hasMessageStartingWith("t.zip cannot be unpacked");
+        assertThatThrownBy(() -> sources("t.zip", new byte[0])).hasMessage("t.zip is not a zip file, or is empty");
+    }
+
     @Test
     void tarWithoutCompressionIsRead() throws IOException {
         assertThat(sources("t.tar", tar("Ring.java", '0', SOURCE))).containsExactly("Ring.java");

@@ -21,6 +21,7 @@ import java.util.zip.ZipFile;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 
 /**
  * Reads the files in zip and tar archives. Each instance limits the total number of bytes that it unpacks, because a
@@ -49,6 +50,31 @@ public final class ArchiveReader {
          * @param content the file's content, which can be read only during this call
          */
         void visitFile(String path, FileTime written, InputStream content) throws IOException;
+    }
+
+    /** Remembers whether its reader has asked for more bytes than there are. */
+    private static final class EndWatch extends InputStream {
+        private final InputStream in;
+        private boolean isAtEnd;
+
+        EndWatch(InputStream in) {
+            this.in = in;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return watch(in.read());
+        }
+
+        @Override
+        public int read(byte[] to, int offset, int length) throws IOException {
+            return watch(in.read(to, offset, length));
+        }
+
+        private int watch(int result) {
+            isAtEnd |= result < 0;
+            return result;
+        }
     }
 
     static boolean isZip(String name) {
@@ -91,16 +117,21 @@ public final class ArchiveReader {
             } else if (TarArchiveInputStream.matches(firstBlock, firstBlock.length)) {
                 readTar(name, in, normalizing);
             } else {
-                readZip(name, in, normalizing);
+                try {
+                    readZip(name, in, normalizing);
+                } catch (ZipException e) {
+                    // Other data may precede a zip archive, so only the attempt shows that a file is none.
+                    if (files[0] > 0 || ZipArchiveInputStream.matches(firstBlock, firstBlock.length)) {
+                        throw e;
+                    }
+                }
             }
         } catch (EOFException e) {
             throw new IOException(name + " is incomplete: the archive ends too early", e);
         } catch (ZipException | IllegalArgumentException e) {
             // IllegalArgumentException means that a tar header is damaged, or that an entry name is flagged as UTF-8
             // but is not valid UTF-8.
-            if (!String.valueOf(e.getMessage()).matches("zip (END header not found|file is empty)")) {
-                throw new IOException(name + " cannot be unpacked: " + e.getMessage(), e);
-            }
+            throw new IOException(name + " cannot be unpacked: " + e.getMessage(), e);
         }
         if (files[0] == 0) {
             throw new IOException(name + " is not a " + (isTar(name) ? "tar" : "zip") + " file, or is empty");
@@ -109,16 +140,22 @@ public final class ArchiveReader {
 
     /** Reads the regular files of a tar archive. Links are left out. */
     private void readTar(String name, InputStream content, Visitor visitor) throws IOException {
-        TarArchiveInputStream tar = new TarArchiveInputStream(limitSize(name, content), "UTF-8") {
-            @Override
-            public int read(byte[] to, int offset, int length) throws IOException {
-                try {
-                    return super.read(to, offset, length);
-                } catch (IOException e) { // the library has no type of exception for a file that is cut off
-                    throw "Truncated TAR archive".equals(e.getMessage()) ? new EOFException() : e;
-                }
+        EndWatch source = new EndWatch(limitSize(name, content));
+        TarArchiveInputStream tar = new TarArchiveInputStream(source, "UTF-8");
+        try {
+            visitEntries(tar, visitor);
+        } catch (IOException | IllegalArgumentException e) {
+            if (source.isAtEnd) { // the library has no type of exception for a file that is cut off
+                throw new EOFException();
             }
-        };
+            throw e;
+        }
+        if (tar.getBytesRead() % TAR_BLOCK != 0) { // the library takes half a header for the end
+            throw new IllegalArgumentException("bad tar header");
+        }
+    }
+
+    private void visitEntries(TarArchiveInputStream tar, Visitor visitor) throws IOException {
         for (TarArchiveEntry entry = readHeader(tar); entry != null; entry = readHeader(tar)) {
             if (!entry.isCheckSumOK() || entry.isSparse()) { // the holes of a sparse file would escape the limit
                 throw new IllegalArgumentException(entry.isSparse() ? "sparse file" : "bad tar header");
@@ -127,9 +164,6 @@ public final class ArchiveReader {
                 visitor.visitFile(entry.getName(), entry.getLastModifiedTime(), tar);
             }
             tar.transferTo(OutputStream.nullOutputStream());
-        }
-        if (tar.getBytesRead() % TAR_BLOCK != 0) { // the library takes half a header for the end
-            throw new IllegalArgumentException("bad tar header");
         }
     }
 
