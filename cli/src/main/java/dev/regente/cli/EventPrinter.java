@@ -27,7 +27,8 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     private static final long REPEAT_NANOS = 10_000_000_000L;
     private static final int MAX_REMEMBERED = 64;
-    private static final String STORE_IS_LATE = "the lease store has not renewed the lease in time";
+    private static final String RENEWAL_IS_LATE =
+            "the lease was not renewed in time, because this process was paused or the lease store did not answer";
 
     private final Map<String, Long> lastPrinted = new LinkedHashMap<>() {
         @Override
@@ -124,12 +125,12 @@ final class EventPrinter implements Consumer<ElectionEvent> {
             case REVOKED ->
                 formatName(NodeId.of(self)) + " is no longer the leader" + token + ": "
                         + (hasStore && event.reason().equals("quorum-lost")
-                                ? STORE_IS_LATE
+                                ? RENEWAL_IS_LATE
                                 : LogPhrases.describeRevokeReason(event.reason()))
                         + ".";
             case AT_RISK ->
                 " is about to lose leadership: "
-                        + (hasStore ? STORE_IS_LATE : "a majority of the voters is not answering") + ".";
+                        + (hasStore ? RENEWAL_IS_LATE : "a majority of the voters is not answering") + ".";
             case HAND_OFF_WANTED -> " was asked to transfer leadership to " + node + ".";
             case HAND_OFF_ENDED ->
                 event.reason().equals("done")

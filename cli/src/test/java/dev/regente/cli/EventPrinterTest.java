@@ -38,6 +38,16 @@ class EventPrinterTest {
         assertThat(printed()).hasSize(3);
     }
 
+    @Test
+    void lateRenewalIsNotBlamedOnTheLeaseStoreAlone() {
+        EventPrinter withStore = new EventPrinter(0, false, new PrintStream(out, true, StandardCharsets.UTF_8));
+        withStore.setNodeNumber(1);
+        withStore.accept(explanation("register-silent", 0));
+        withStore.accept(new ElectionEvent(ElectionEvent.Kind.AT_RISK, null, 1, false, "", null, 0, 0));
+        withStore.accept(new ElectionEvent(ElectionEvent.Kind.REVOKED, null, 1, false, "quorum-lost", null, 0, 0));
+        assertThat(printed()).hasSize(3).allMatch(line -> line.contains("this process was paused"));
+    }
+
     private static ElectionEvent explanation(String key, int tenths) {
         return new ElectionEvent(
                 ElectionEvent.Kind.EXPLAIN, null, 0, false, "", Explanation.of(key), tenths * 100_000_000L, 0);

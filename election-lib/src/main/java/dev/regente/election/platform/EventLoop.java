@@ -221,7 +221,7 @@ public final class EventLoop implements Timers {
         }
     }
 
-    /** Returns the times in which this thread did not run. Call it on the loop only. */
+    /** Returns the times in which this thread did not run. */
     public PauseHistory pauses() {
         return pauses;
     }

@@ -13,6 +13,7 @@ import dev.regente.election.platform.Durations;
 import dev.regente.election.platform.EventLoop;
 import dev.regente.election.platform.Log;
 import dev.regente.election.platform.NanoClock;
+import dev.regente.election.platform.PauseHistory;
 import dev.regente.election.platform.SupervisedThread;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.ChangeRow;
@@ -96,10 +97,22 @@ public final class StoreThread implements LeaseStoreLink {
         }
     }
 
+    /** The time for which a request has waited for its answer. */
+    private record Wait(long fromNanos, long toNanos) {
+        static final Wait NONE = new Wait(0, 0);
+
+        long nanos() {
+            return toNanos - fromNanos;
+        }
+    }
+
     private final CandidateRegistration registration;
     private final SupervisedThread thread;
     private final LinkedBlockingDeque<Request> queue = new LinkedBlockingDeque<>(MAX_QUEUED);
     private EventLoop loop;
+    /** The pauses of this process, for which the store is not to blame. */
+    private volatile PauseHistory pauses = new PauseHistory();
+
     private Consumer<Map<NodeId, Address>> onCandidates;
     private Supplier<Address> ownAddress;
     private volatile boolean abandoned;
@@ -116,8 +129,8 @@ public final class StoreThread implements LeaseStoreLink {
     /** When the store last completed a step, of which a slow upkeep has several. */
     private volatile long progressNanos = NanoClock.nanos();
 
-    /** How long the last answer took, from the start of its batch; 0 if none was needed since the last upkeep. */
-    private volatile long answerNanos;
+    /** The wait for the last answer, from the start of its batch; none if none was needed since the last upkeep. */
+    private volatile Wait lastAnswer = Wait.NONE;
 
     /** The last request of each election, until its kernel gets the answer. Used on the event loop. */
     private final Map<String, Request> unanswered = new HashMap<>();
@@ -148,6 +161,7 @@ public final class StoreThread implements LeaseStoreLink {
     @Override
     public void start(EventLoop loop, Supplier<Address> ownAddress, Consumer<Map<NodeId, Address>> onCandidates) {
         this.loop = loop;
+        this.pauses = loop.pauses();
         this.ownAddress = ownAddress;
         this.onCandidates = onCandidates;
         upkeepDueNanos = NanoClock.nanos();
@@ -183,9 +197,10 @@ public final class StoreThread implements LeaseStoreLink {
         Long since = waitingSinceNanos;
         String reason = failure;
         String store = "the " + registration.settings.name();
-        long waited = since == null ? 0 : NanoClock.nanos() - since;
+        long waited = since == null ? 0 : measureWaitSince(since);
         long seconds = waited / ONE_SECOND_NANOS;
-        long took = answerNanos;
+        Wait answer = lastAnswer;
+        long took = pauses.measureRunningNanos(answer.fromNanos(), answer.toNanos());
         Duration lease = registration.lease();
         String tooSlow = 4 * took <= lease.toNanos()
                 ? null
@@ -205,8 +220,14 @@ public final class StoreThread implements LeaseStoreLink {
     @Override
     public boolean isUnavailable() {
         Long since = waitingSinceNanos;
-        long leaseAgo = NanoClock.nanos() - registration.lease().toNanos();
-        return since != null && leaseAgo - since > 0 && (failure != null || leaseAgo - progressNanos > 0);
+        long lease = registration.lease().toNanos();
+        return since != null
+                && measureWaitSince(since) > lease
+                && (failure != null || measureWaitSince(progressNanos) > lease);
+    }
+
+    private long measureWaitSince(long nanos) {
+        return pauses.measureRunningNanos(nanos, NanoClock.nanos());
     }
 
     @Override
@@ -214,8 +235,8 @@ public final class StoreThread implements LeaseStoreLink {
         Long since = waitingSinceNanos;
         // A request that is still open shows a store that has just become slow.
         long open = since == null || failure != null ? 0 : NanoClock.nanos() - since;
-        return Duration.ofNanos(
-                Math.min(Math.max(answerNanos, open), registration.lease().toNanos()));
+        return Duration.ofNanos(Math.min(
+                Math.max(lastAnswer.nanos(), open), registration.lease().toNanos()));
     }
 
     @Override
@@ -225,7 +246,7 @@ public final class StoreThread implements LeaseStoreLink {
         return problem != null
                 ? problem + (mayWaitForPool ? POOL_ADVICE : "")
                 : "its lease expired before the " + registration.settings.name()
-                        + " had renewed it (the last request took " + answerNanos / 1_000_000
+                        + " had renewed it (the last request took " + lastAnswer.nanos() / 1_000_000
                         + " ms; was this process paused?)";
     }
 
@@ -301,7 +322,7 @@ public final class StoreThread implements LeaseStoreLink {
     }
 
     private void runUpkeep() throws RegistrationException {
-        answerNanos = hadRequest ? answerNanos : 0;
+        lastAnswer = hadRequest ? lastAnswer : Wait.NONE;
         hadRequest = false;
         upkeepSinceNanos = NanoClock.nanos();
         markWaiting();
@@ -456,9 +477,12 @@ public final class StoreThread implements LeaseStoreLink {
         if (!request.isStopSignal()) {
             ElectionMessage answer =
                     new ElectionMessage(0, 0, new RowAnswer(request.change().request(), row));
-            long took = NanoClock.nanos() - (postponed.remove(request) ? request.queuedNanos() : batchSinceNanos);
+            Wait wait =
+                    new Wait(postponed.remove(request) ? request.queuedNanos() : batchSinceNanos, NanoClock.nanos());
             // A write that has overtaken reads does not show that the store keeps up.
-            answerNanos = request.isRead() || postponed.isEmpty() ? took : Math.max(took, answerNanos);
+            if (request.isRead() || postponed.isEmpty() || wait.nanos() > lastAnswer.nanos()) {
+                lastAnswer = wait;
+            }
             hadRequest = true;
             progressNanos = NanoClock.nanos();
             loop.execute(() -> {

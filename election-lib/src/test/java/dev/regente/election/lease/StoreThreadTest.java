@@ -39,6 +39,8 @@ class StoreThreadTest {
     /** Taken on the store's thread, because an idle store soon forgets that it was slow. */
     private final CompletableFuture<String> problemAtProbe = new CompletableFuture<>();
 
+    private boolean renews;
+    private List<Candidate> listed = List.of();
     private EventLoop loop;
     private StoreThread thread;
     private long requests;
@@ -46,7 +48,8 @@ class StoreThreadTest {
     private void start(Duration lease) throws Exception {
         LeaseStore.Session session = mock(LeaseStore.Session.class, CALLS_REAL_METHODS);
         when(session.join(any())).thenReturn(true);
-        when(session.renew(any())).thenThrow(new IOException("the store is down"));
+        when(session.renew(any())).thenAnswer(call -> renew(call.getArgument(0)));
+        when(session.candidates()).thenAnswer(call -> listed);
         when(session.read(any())).thenAnswer(call -> read(call.getArgument(0)));
         when(session.compareAndSet(any(), any(), any())).thenAnswer(call -> call.getArgument(2));
         long identity = LeaseRecord.newIdentity(lease);
@@ -96,6 +99,43 @@ class StoreThreadTest {
             mayAnswer.release();
             loop.stop();
         }
+    }
+
+    @Test
+    void pauseOfThisProcessDoesNotCountAsTheSilenceOfTheStore() throws Exception {
+        long before = System.nanoTime();
+        renews = true;
+        start(Duration.ofMillis(400));
+        try {
+            send(List.of("slow"));
+            assertThat(hanging.tryAcquire(5, TimeUnit.MINUTES)).isTrue();
+            assertThat(answers.poll(1_100, TimeUnit.MILLISECONDS)).isNull();
+            assertThat(thread.isUnavailable()).isTrue();
+            assertThat(thread.describeProblem()).contains("has not answered");
+
+            // The pause covers the whole test, so that the speed of the machine plays no part.
+            CompletableFuture.runAsync(
+                            () -> loop.pauses().observe(before, before + TimeUnit.DAYS.toNanos(1)), loop::execute)
+                    .join();
+
+            assertThat(thread.isUnavailable()).isFalse();
+            assertThat(thread.describeProblem()).isNull();
+            send(List.of("probe"));
+            mayAnswer.release();
+            assertThat(problemAtProbe.get(5, TimeUnit.MINUTES)).isNull();
+        } finally {
+            thread.abandon();
+            mayAnswer.release();
+            loop.stop();
+        }
+    }
+
+    private boolean renew(Candidate candidate) throws IOException {
+        if (!renews) {
+            throw new IOException("the store is down");
+        }
+        listed = List.of(candidate);
+        return true;
     }
 
     private LeaseRecord read(String election) throws IOException, InterruptedException {
