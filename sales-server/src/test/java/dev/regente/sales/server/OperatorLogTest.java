@@ -24,14 +24,19 @@ class OperatorLogTest {
     private final Set<NodeId> members = new HashSet<>(Set.of(N1, N2, N3));
     private Map<NodeId, String> names = Map.of();
     private long nanos;
-    private final OperatorLog log = new OperatorLog(
-            N1,
-            Duration.ofSeconds(1),
-            (level, line) -> lines.add(level + " " + line),
-            () -> {},
-            members::contains,
-            () -> names,
-            () -> nanos);
+    private final OperatorLog log = createLog(List.of(N1, N2, N3));
+
+    private OperatorLog createLog(List<NodeId> voters) {
+        return new OperatorLog(
+                N1,
+                voters,
+                Duration.ofSeconds(1),
+                (level, line) -> lines.add(level + " " + line),
+                () -> {},
+                members::contains,
+                () -> names,
+                () -> nanos);
+    }
 
     private void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
@@ -60,6 +65,17 @@ class OperatorLogTest {
 
     private void on(ElectionEvent.Kind kind, NodeId node, long term, String reason) {
         log.logEvent(new ElectionEvent(kind, node, term, false, reason, null, 0, 0));
+    }
+
+    @Test
+    void firstStartOfTheOnlyVoterNamesNoPeers() {
+        OperatorLog alone = createLog(List.of(N1));
+        alone.onEligibilityChanged(false, "not-admitted");
+        alone.onEligibilityChanged(true, "admitted");
+        assertThat(lines)
+                .containsExactly(
+                        "INFO Node 1 cannot become the coordinator for now: its data directory is new. This is normal on a first start.",
+                        "INFO Node 1 can now become the coordinator: it is the only voter.");
     }
 
     @Test
