@@ -1,6 +1,7 @@
 package dev.regente.examples.kit.demo;
 
 import dev.regente.examples.kit.HostPort;
+import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.Messages;
 import dev.regente.examples.kit.client.ClientCallbacks;
 import dev.regente.examples.kit.client.ClusterClient;
@@ -153,25 +154,23 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /**
-     * Waits until every node knows a coordinator. Until then, a newly started node may be unable to vote in the next
-     * election.
-     */
-    void awaitCoordinatorKnown() throws IOException, InterruptedException {
+    /** Waits until every node knows a coordinator and can vote. Until then, the cluster may not survive the loss of a node. */
+    void awaitVoters() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (HostPort node : addresses) {
-            while (!knowsCoordinator(node) && !closed.await(100, TimeUnit.MILLISECONDS)) {
+            while (!isVoter(node) && !closed.await(100, TimeUnit.MILLISECONDS)) {
                 if (System.nanoTime() - deadline > 0) {
-                    throw new IOException("the node at " + node + " still knows no coordinator after "
+                    throw new IOException("the node at " + node + " still has no coordinator or no vote after "
                             + TIMEOUT.toSeconds() + " s, so the local cluster did not start");
                 }
             }
         }
     }
 
-    private static boolean knowsCoordinator(HostPort node) {
+    private static boolean isVoter(HostPort node) {
         try (LineConnection connection = new LineConnection(node)) {
-            return !connection.call("NOS").getText(2).isEmpty();
+            return !connection.call("NOS").getText(2).isEmpty()
+                    && connection.call("VOTA").equals(Line.ok("true"));
         } catch (IOException e) {
             // The node has not opened its port yet.
             return false;

@@ -33,10 +33,13 @@ public final class WritePauser {
     /**
      * Handles the request {@code ["CONGELAR",millis]} ("freeze"), which blocks all writes for that many milliseconds.
      * With {@code "rede"} ("network") as a third element, it also disconnects the node from its peers. A duration of 0
-     * ends the pause. All other requests are passed to the node.
+     * ends the pause. {@code ["VOTA"]} ("votes") asks whether the node can vote, which the demonstration must know
+     * before it pauses or kills another one. All other requests are passed to the node.
      */
     public Line answer(Session session, Line request) {
-        if (!request.verb().equals("CONGELAR")) {
+        if (request.verb().equals("VOTA")) {
+            return Line.ok(String.valueOf(node.canVote()));
+        } else if (!request.verb().equals("CONGELAR")) {
             return node.answer(session, request);
         }
         String millis = request.getText(1);

@@ -135,6 +135,11 @@ public final class ClusterNode implements AutoCloseable {
         return election.leadership();
     }
 
+    /** Returns whether this node can vote. A new node that started late gets its vote only while all others run. */
+    public boolean canVote() {
+        return election.whyMute().isEmpty();
+    }
+
     /**
      * Changes data in one transaction, with this node's fencing token.
      *

@@ -1,5 +1,7 @@
 package dev.regente.examples.kit.server;
 
+import static dev.regente.support.Await.await;
+
 import dev.regente.election.Election;
 import dev.regente.election.ElectionStartException;
 import dev.regente.examples.kit.HostPort;
@@ -100,6 +102,9 @@ public final class TestCluster implements AutoCloseable {
             start(id);
         }
         awaitActive();
+        await(
+                "all nodes can vote, so that one may stop",
+                () -> running.values().stream().allMatch(node -> node.cluster().canVote()));
     }
 
     /** Starts a node that does not run. */
