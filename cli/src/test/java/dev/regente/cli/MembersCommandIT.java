@@ -50,6 +50,7 @@ class MembersCommandIT {
                         .start());
             }
             assertThat(run(0, "node", "add", each[3], "--peers", first)).contains("waiting: n4 ", "done", "4    voter");
+            Votes.awaitThree(directory, "n");
             // the removed node runs on, and is asked first
             assertThat(run(0, "node", "remove", "2", "--peers", each[1]))
                     .contains("done", "voters: 3; the cluster survives the loss of 1")

@@ -299,7 +299,13 @@ class ElectionIT {
                         })
                         .build()
                         .start());
-        start(2);
+        // Either node could win the first election.
+        ElectionBuilder successor = nodeBuilder(2)
+                .eligibleWhen(
+                        () -> failed.isEmpty() ? Eligibility.notEligible("node 3 leads first") : Eligibility.eligible(),
+                        Duration.ofMillis(20),
+                        Duration.ofMinutes(5));
+        nodes.put(2, successor.build().start());
         await(() -> failed.size() >= 2, () -> "n3 was told " + failed);
         assertThat(failed.get(1)).endsWith(" STEPPED_DOWN");
         awaitState(nodes.get(2), Election::isLeader);

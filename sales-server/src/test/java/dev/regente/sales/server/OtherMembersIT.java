@@ -30,6 +30,9 @@ class OtherMembersIT {
             for (int id = 1; id <= 3; id++) {
                 cluster.start(id, first);
             }
+            for (int id = 1; id <= 3; id++) {
+                cluster.awaitReady(id);
+            }
             cluster.awaitServingNode();
             AtomicBoolean ends = new AtomicBoolean();
             CompletableFuture<Integer> seller =

@@ -50,9 +50,6 @@ class ReadinessIT {
         try (TestCluster cluster = TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
             cluster.awaitServingNode();
             cluster.record("before");
-            for (int id : List.of(1, 2, 3)) {
-                cluster.awaitReady(id);
-            }
             cluster.stop(1);
             Files.move(cluster.data(1), directory.resolve("lost"));
             cluster.start(1);
@@ -75,9 +72,6 @@ class ReadinessIT {
     @Test
     void nodeThatAVoterIgnoresIsReadyOnlyAfterAnotherReplacement(@TempDir Path directory) throws Exception {
         try (TestCluster cluster = TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
-            for (int id : List.of(1, 2, 3)) {
-                cluster.awaitReady(id);
-            }
             cluster.record("before");
             Path votes = cluster.data(1).resolve("election-term.record");
             await(
@@ -121,9 +115,6 @@ class ReadinessIT {
 
     /** Breaks the link between node 1 and the coordinator for good. */
     static void checkBrokenLinkIsNamed(TestCluster cluster) throws Exception {
-        for (int id : List.of(1, 2, 3)) {
-            cluster.awaitReady(id);
-        }
         // Nodes 1 and 3 look for each other at ports where nobody listens.
         String[] right = cluster.peers.split(",");
         String[] wrong = FreePorts.peers(3).split(",");
@@ -154,9 +145,6 @@ class ReadinessIT {
                         3,
                         ReplicatedLog.Settings.DEFAULTS,
                         id -> List.of("--bind=127.0.0.1:0"))) {
-            for (int id : List.of(1, 2, 3)) {
-                cluster.awaitReady(id);
-            }
             cluster.stop(3);
             Files.createDirectory(clones.data(3));
             try (Stream<Path> files = Files.list(cluster.data(3))) {

@@ -102,11 +102,14 @@ final class TestCluster implements AutoCloseable {
         this.options = options;
     }
 
-    /** Creates and starts three nodes. */
+    /** Starts three nodes, and waits until any of them may stop. */
     static TestCluster start(Path dir, ReplicatedLog.Settings log, IntFunction<List<String>> options) throws Exception {
         TestCluster cluster = new TestCluster(dir, 3, log, options);
         for (int id = 1; id <= 3; id++) {
             cluster.start(id);
+        }
+        for (int id = 1; id <= 3; id++) {
+            cluster.awaitReady(id);
         }
         return cluster;
     }
