@@ -216,8 +216,9 @@ final class LeaderLog {
                     ? "node " + LogPhrases.formatNumbers(others, "or")
                     : needed + " of " + LogPhrases.formatNodes(others);
         }
+        int voters = roster.voters().size();
         info.accept(" has started, and is waiting for " + peers + ". An election needs " + roster.quorum() + " of "
-                + roster.voters().size() + " voters.");
+                + voters + " voters" + (roster.quorum() < voters ? ", and a new cluster needs all." : "."));
     }
 
     /** Starts to watch an election. The name {@code election} is empty if the node has only one election. */
