@@ -1,6 +1,7 @@
 package dev.regente.sim.yaml;
 
 import dev.regente.sim.scenario.DataFiles;
+import dev.regente.sim.scenario.FormerDefaults;
 import dev.regente.sim.scenario.RemovedKeys;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
@@ -40,9 +41,18 @@ public final class ScenarioYaml {
         return ScenarioFormat.read(ScenarioFormat.applySettings(parse(source, yaml, files), settings, files));
     }
 
-    /** Reads the scenario that a recording or a counterexample of any release contains, given as its lines. */
+    /** Reads the scenario that a recording or a counterexample contains, given as its lines. */
     public static Scenario readRecorded(String source, List<String> lines) {
-        return ScenarioFormat.read(RemovedKeys.strip(parse(source, String.join("\n", lines) + "\n", null)));
+        return ScenarioFormat.read(parseRecorded(source, lines));
+    }
+
+    /** Like {@link #readRecorded}, for a file of release 0.14 or earlier, whose leases had other defaults. */
+    public static Scenario readWithFormerDefaults(String source, List<String> lines) {
+        return FormerDefaults.read(parseRecorded(source, lines));
+    }
+
+    private static YamlTree parseRecorded(String source, List<String> lines) {
+        return RemovedKeys.strip(parse(source, String.join("\n", lines) + "\n", null));
     }
 
     private static YamlTree parse(String source, String yaml, DataFiles files) {

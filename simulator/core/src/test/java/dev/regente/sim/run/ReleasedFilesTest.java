@@ -48,13 +48,47 @@ class ReleasedFilesTest {
                 "0.14/failover.run"
             })
     void recordedRunIsReadCompletely(String name) throws IOException {
-        String written = RunFile.parse(text(name)).toText();
+        RunFile read = RunFile.parse(text(name));
+        // These files have no key for their bound on clock drift, and only the present default is written without one.
+        Scenario scenario =
+                read.scenario().with(read.scenario().cluster().withMaxDriftPpm(Scenario.Cluster.DEFAULT.maxDriftPpm()));
+
+        String written = new RunFile(
+                        scenario,
+                        read.choices(),
+                        read.fingerprint(),
+                        read.violation(),
+                        read.trail(),
+                        read.program(),
+                        read.jdk(),
+                        read.moves())
+                .toText();
 
         assertThat(withoutVersionAndChecksum(written)).isEqualTo(withoutVersionAndChecksum(text(name)));
     }
 
     private static String withoutVersionAndChecksum(String recording) {
         return recording.replaceAll("(?m)^(regente-run|regente|end) .*\\n", "");
+    }
+
+    /** Node 3 is near enough to lead only if it trusts 98 % of its lease. */
+    @Test
+    void recordingKeepsTheClockDriftOfItsReleaseAlsoWhenItIsSavedAgain() throws IOException {
+        RunFile recorded = RunFile.parse(text("0.14/distant.run"));
+
+        assertThat(recorded.scenario().cluster().maxDriftPpm()).isEqualTo(10_000);
+        assertThat(RunFile.of(new ScenarioRun(recorded.scenario()).run()).violation())
+                .isEqualTo(recorded.violation());
+        assertThat(RunFile.parse(recorded.toText()).scenario()).isEqualTo(recorded.scenario());
+    }
+
+    @Test
+    void newRecordingHasThePresentDefaults() {
+        Scenario scenario = ScenarioYaml.read("test", "until: 1ms");
+
+        assertThat(RunFile.parse(RunFile.of(new ScenarioRun(scenario).run()).toText())
+                        .scenario())
+                .isEqualTo(scenario);
     }
 
     @Test

@@ -18,7 +18,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedRunsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.6/classic", "0.6/no-barrier", "0.14/removed-keys", "0.14/pre-vote"})
+    @ValueSource(
+            strings = {
+                "0.6/classic",
+                "0.6/no-barrier",
+                "0.14/removed-keys",
+                "0.14/pre-vote",
+                "0.14/default-lease",
+                "0.14/bundled-scenario"
+            })
     void counterexampleReplays(String name) throws Exception {
         CounterexampleFile recorded = CounterexampleFile.load(
                 Path.of(getClass().getResource("/released/" + name + ".explore").toURI()));

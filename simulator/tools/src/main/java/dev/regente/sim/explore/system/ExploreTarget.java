@@ -6,6 +6,7 @@ import dev.regente.sim.explore.CounterexampleFile;
 import dev.regente.sim.explore.Explorable;
 import dev.regente.sim.explore.kernel.KernelModel;
 import dev.regente.sim.explore.search.Model;
+import dev.regente.sim.files.BundledScenarios;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.run.RunFile;
@@ -108,16 +109,26 @@ public record ExploreTarget(
         // Check only the recorded property, because the violation of another expectation could end the replay before
         // its last step.
         Predicate<Proposition> wanted = what -> what.toString().equals(file.property());
-        if (file.scenario().isEmpty()) {
+        Optional<ScenarioSource> found = findScenario(file);
+        if (found.isEmpty()) {
             return find(file.system(), file.bounds(), wanted);
         }
-        ScenarioSource source = new ScenarioSource("the scenario in the file", String.join("\n", file.scenario()));
-        return createForScenario(
-                source,
-                ScenarioYaml.readRecorded(source.name(), file.scenario()),
-                file.scenario(),
-                file.bounds(),
-                wanted);
+        ScenarioSource source = found.get();
+        List<String> lines = source.text().lines().toList();
+        Scenario scenario = file.hasFormerDefaults()
+                ? ScenarioYaml.readWithFormerDefaults(source.name(), lines)
+                : ScenarioYaml.readRecorded(source.name(), lines);
+        return createForScenario(source, scenario, file.scenario(), file.bounds(), wanted);
+    }
+
+    /** Returns the scenario that the file contains, or the bundled one that it names; empty for any other system. */
+    private static Optional<ScenarioSource> findScenario(CounterexampleFile file) {
+        if (!file.scenario().isEmpty()) {
+            return Optional.of(new ScenarioSource("the scenario in the file", String.join("\n", file.scenario())));
+        }
+        return Explorable.named(file.system()).isPresent()
+                ? Optional.empty()
+                : BundledScenarios.find(file.system()).map(text -> new ScenarioSource(file.system(), text));
     }
 
     private static ExploreTarget createForScenario(
