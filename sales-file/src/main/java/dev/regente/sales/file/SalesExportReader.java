@@ -109,7 +109,7 @@ public final class SalesExportReader implements Closeable {
         }
         requireExportFormat(cells.keySet().containsAll(REQUIRED));
         String amount = cells.get("amount");
-        requireExportFormat(SaleIdGenerator.VALID_ID.matcher(cells.get("id")).matches()
+        requireExportFormat(SaleIdGenerator.isValidId(cells.get("id"))
                 && amount.matches("-?[0-9]+\\.[0-9]{2}")
                 && cells.get("voided").matches("yes|no")
                 && isDate(cells.get("date")));

@@ -449,7 +449,7 @@ public final class SalesFile {
      */
     public <E extends Exception> void readSales(SaleVisitor<E> visitor) throws IOException, E {
         requireAnswers();
-        new SalesFileScanner<>(file, options, catalog, format, List.of(), idGenerator.createIdSupplier(digest), visitor)
+        new SalesFileScanner<>(file, options, catalog, format, List.of(), idGenerator.createCursor(digest), visitor)
                 .scan(Integer.MAX_VALUE);
     }
 

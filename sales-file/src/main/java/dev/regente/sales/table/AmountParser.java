@@ -103,27 +103,32 @@ public final class AmountParser {
     }
 
     /**
-     * Parses the most common formats, such as 1234 or 1234,50, without regular expressions. Returns the cents, or -1
-     * for any other text.
+     * Parses the most common formats, such as 1234, 1234,50 or 1234.5, without regular expressions. Returns the cents,
+     * or -1 for any other text.
      */
     private static long parseSimpleCents(String text) {
-        int length = text.length();
-        boolean hasCents = length > 3 && (text.charAt(length - 3) == ',' || text.charAt(length - 3) == '.');
-        int digits = hasCents ? length - 3 : length;
+        int separator = -1;
+        long value = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (next >= '0' && next <= '9') {
+                value = value * 10 + next - '0';
+            } else if ((next == ',' || next == '.') && separator < 0) {
+                separator = i;
+            } else {
+                return -1;
+            }
+        }
+        int digits = separator < 0 ? text.length() : separator;
         if (digits == 0 || digits > MAX_DIGITS) {
             return -1;
         }
-        long value = 0;
-        for (int i = 0; i < length; i++) {
-            char next = text.charAt(i);
-            if (i != digits) {
-                if (next < '0' || next > '9') {
-                    return -1;
-                }
-                value = value * 10 + next - '0';
-            }
-        }
-        return hasCents ? value : value * 100;
+        return switch (text.length() - digits) {
+            case 0 -> value * 100;
+            case 2 -> value * 10;
+            case 3 -> value;
+            default -> -1;
+        };
     }
 
     private static boolean mayHaveDigit(String text) {
@@ -210,10 +215,10 @@ public final class AmountParser {
      * show it.
      */
     public static Decimals detectDecimalSeparator(String written) {
-        int last = written.length() - 3;
-        if (last > 0 && parseSimpleCents(written) >= 0) {
-            char sign = written.charAt(last);
-            return sign == ',' ? Decimals.COMMA : sign == '.' ? Decimals.POINT : Decimals.UNKNOWN;
+        if (parseSimpleCents(written) >= 0) {
+            return written.indexOf(',') > 0
+                    ? Decimals.COMMA
+                    : written.indexOf('.') > 0 ? Decimals.POINT : Decimals.UNKNOWN;
         }
         String text = normalize(written).replaceAll("[^\\d.,]", "");
         Matcher tail = TAIL.matcher(text);

@@ -15,10 +15,15 @@ public final class CellValueCache<V> implements Function<String, V> {
     private final Function<String, V> function;
     private final Map<String, V> results = new HashMap<>();
 
+    /** The last text and its result. Most texts are empty or repeat the line above, and need no hashing. */
+    private String lastText;
+
+    private V lastResult;
+
     /**
      * Creates an empty cache.
      *
-     * @param function the function whose results are cached; a null result is allowed but not cached
+     * @param function the function whose results are cached; a null result is allowed, but may be computed again
      */
     public CellValueCache(Function<String, V> function) {
         this.function = function;
@@ -29,9 +34,13 @@ public final class CellValueCache<V> implements Function<String, V> {
         if (text.length() > MAX_KEY_LENGTH) {
             return function.apply(text);
         }
-        if (results.size() > MAX_ENTRIES) {
-            results.clear();
+        if (!text.equals(lastText)) {
+            if (results.size() > MAX_ENTRIES) {
+                results.clear();
+            }
+            lastResult = results.computeIfAbsent(text, function);
+            lastText = text;
         }
-        return results.computeIfAbsent(text, function);
+        return lastResult;
     }
 }

@@ -160,4 +160,14 @@ class SalesFileTest {
         assertThat(content.rows()).isEmpty();
         assertThat(content.bad()).extracting(BadLine::reason).containsExactly("bad-id", "bad-date", "line-voided");
     }
+
+    @Test
+    void idHasUpTo64AsciiCharacters() throws Exception {
+        String longest = "aZ0._-" + "x".repeat(58);
+        WholeFile content =
+                readFile("id,store,amount\n" + longest + ",s1,5.00\n" + longest + "x,s1,5.00\npão,s1,5.00\n");
+
+        assertThat(content.rows()).extracting(SaleRow::id).containsExactly(longest);
+        assertThat(content.bad()).extracting(BadLine::reason).containsExactly("bad-id", "bad-id");
+    }
 }

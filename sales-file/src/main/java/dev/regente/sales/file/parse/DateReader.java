@@ -113,8 +113,9 @@ public final class DateReader {
     Optional<ParsedDate> read(String date, List<String> line) {
         boolean isUtc = isUtc(line);
         String time = timeColumn < 0 ? "" : ColumnMapping.cellAt(line, timeColumn);
-        boolean isLocal = !isUtc && !isTimeInUtc && WITHOUT_ZONE.matcher(time).matches();
-        if (time.isEmpty() || isLocal || TIME_OF_DAY.matcher(date).find()) {
+        if (time.isEmpty()
+                || (!isUtc && !isTimeInUtc && WITHOUT_ZONE.matcher(time).matches())
+                || TIME_OF_DAY.matcher(date).find()) {
             return parse(date, isUtc);
         }
         // Only the time is taken from this text, so any day will do.

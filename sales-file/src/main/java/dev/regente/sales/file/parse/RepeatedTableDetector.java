@@ -163,6 +163,9 @@ public final class RepeatedTableDetector {
         if (current.selection && all.sales == 0) {
             leadingSelection = current.sales <= MAX_LISTED ? current : null;
         }
+        if (leadingSelection != current && onlyInSelection.isEmpty()) {
+            return;
+        }
         String sale = String.join("\n", row.date(), row.store(), row.seller(), row.amount());
         if (leadingSelection == current) {
             onlyInSelection.add(sale);

@@ -20,6 +20,7 @@ import dev.regente.sales.table.TextNormalizer;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -193,7 +194,7 @@ public final class SaleParser {
         String store = parseStore();
         BigDecimal amount = remaining == null ? parseLineAmount(format) : resolveOrderAmount(remaining, format);
         String given = fieldText(SaleField.ID);
-        if (!given.isEmpty() && !SaleIdGenerator.VALID_ID.matcher(given).matches()) {
+        if (!given.isEmpty() && !SaleIdGenerator.isValidId(given)) {
             throw new InvalidLineException(
                     "bad-id",
                     "{} is not a valid id: use up to 64 letters, digits, dots, hyphens or underscores",
@@ -291,7 +292,8 @@ public final class SaleParser {
     private boolean isAmountShifted(FileFormat format) {
         String after = columns.getTextInNextColumn(SaleField.AMOUNT, line.cells());
         if (file.isWorkbook()
-                || !TextNormalizer.hasDigit(after, '0')
+                || after.isEmpty()
+                || TextNormalizer.beginsWithLetter(after)
                 || !CENTS.matcher(after).matches()) {
             return false;
         }
@@ -356,9 +358,10 @@ public final class SaleParser {
 
     private String buildGroupKey(Optional<LocalDate> found, LocalDate dateAbove) {
         String day = fieldText(SaleField.DATE);
-        List<String> till = columns.tillColumns().stream()
-                .map(index -> ColumnMapping.cellAt(line.cells(), index))
-                .toList();
+        List<String> till = new ArrayList<>();
+        for (int index : columns.tillColumns()) {
+            till.add(ColumnMapping.cellAt(line.cells(), index));
+        }
         return fieldText(SaleField.STORE)
                 + till
                 + '\n'
