@@ -22,16 +22,16 @@ import java.util.function.Function;
 final class SqlState extends SalesView implements SalesState {
     private static final int MAX_CACHED = 10_000;
     private static final int ROWS_PER_INSERT = 50;
-    private static final String INSERT_SALES =
-            "INSERT INTO sales (id, seller, store, cents, date, date_given, product, note, original, payment, customer)"
+    private static final String INTO_SALES =
+            " INTO sales (id, seller, store, cents, date, date_given, product, note, original, payment, customer)"
                     + " VALUES ";
     private static final int COLUMNS = 11;
     private static final String VALUES = "(" + "?, ".repeat(COLUMNS - 1) + "?)";
     private static final String SKIP_EXISTING = " ON CONFLICT (id) DO NOTHING";
-    private static final String INSERT_IF_ABSENT = INSERT_SALES + VALUES + SKIP_EXISTING;
-    private static final String INSERT_MANY_IF_ABSENT =
-            INSERT_SALES + (VALUES + ", ").repeat(ROWS_PER_INSERT - 1) + VALUES + SKIP_EXISTING;
+    private static final String INSERT_ONE = "INSERT" + INTO_SALES + VALUES;
+    private static final String INSERT_IF_ABSENT = INSERT_ONE + SKIP_EXISTING;
 
+    private final String insertManyIfAbsent;
     private final RunningTotals totals = new RunningTotals();
     /**
      * This map and {@code stores} cache the users and stores that sales refer to. The caches may contain uncommitted
@@ -50,6 +50,13 @@ final class SqlState extends SalesView implements SalesState {
 
     SqlState(StatementRunner statements) {
         super(statements);
+        // Without OR FAIL, SQLite copies each page that the statement changes, to be able to undo the statement alone.
+        // A failure rolls back the whole transaction anyway.
+        insertManyIfAbsent = (statements.isSqlite() ? "INSERT OR FAIL" : "INSERT")
+                + INTO_SALES
+                + (VALUES + ", ").repeat(ROWS_PER_INSERT - 1)
+                + VALUES
+                + SKIP_EXISTING;
     }
 
     @Override
@@ -119,7 +126,7 @@ final class SqlState extends SalesView implements SalesState {
 
     @Override
     public void add(Sale sale) {
-        statements.executeUpdate(INSERT_SALES + VALUES, toParameters(List.of(sale)));
+        statements.executeUpdate(INSERT_ONE, toParameters(List.of(sale)));
         totals.add(sale, 1);
     }
 
@@ -141,7 +148,7 @@ final class SqlState extends SalesView implements SalesState {
             // size.
             int to = from + ROWS_PER_INSERT <= sales.size() ? from + ROWS_PER_INSERT : from + 1;
             added += statements.executeUpdate(
-                    to - from == 1 ? INSERT_IF_ABSENT : INSERT_MANY_IF_ABSENT, toParameters(sales.subList(from, to)));
+                    to - from == 1 ? INSERT_IF_ABSENT : insertManyIfAbsent, toParameters(sales.subList(from, to)));
             from = to;
         }
         boolean all = added == sales.size();

@@ -1,7 +1,5 @@
 package dev.regente.sales.domain;
 
-import java.util.regex.Pattern;
-
 /** A positive amount of money. It is stored as a whole number of cents, to avoid floating-point rounding errors. */
 public record Cents(long value) {
 
@@ -9,8 +7,6 @@ public record Cents(long value) {
     public static final long MAX = 9_999_999_999L;
 
     private static final int MAX_TEXT = 32;
-    private static final Pattern WRITTEN = Pattern.compile("[0-9.,]+");
-    private static final Pattern SEPARATOR = Pattern.compile("[.,]");
 
     /** Throws if the amount is not positive or too large. */
     public Cents {
@@ -37,10 +33,10 @@ public record Cents(long value) {
         if (trimmed.startsWith("-")) {
             throw new InvalidInput("amount", "the amount must be more than zero, not negative");
         }
-        if (!WRITTEN.matcher(trimmed).matches()) {
+        if (InputValidation.hasCharacter(trimmed, c -> (c < '0' || c > '9') && c != '.' && c != ',')) {
             throw new InvalidInput("amount", "write the amount with digits only, such as 199.90 or 199,90");
         }
-        String[] parts = SEPARATOR.split(trimmed, -1);
+        String[] parts = trimmed.replace('.', ',').split(",", -1);
         String last = parts[parts.length - 1];
         if (parts.length > 2) {
             throw new InvalidInput(

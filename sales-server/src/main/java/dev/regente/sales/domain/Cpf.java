@@ -11,7 +11,7 @@ public record Cpf(String digits) implements Comparable<Cpf> {
 
     /** Throws unless the text is eleven digits. */
     public Cpf {
-        if (digits.length() != LENGTH || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (digits.length() != LENGTH || !InputValidation.areDigits(digits, 0, LENGTH)) {
             throw new InvalidInput("cpf", "a CPF must have exactly 11 digits");
         }
     }

@@ -3,7 +3,7 @@ package dev.regente.sales.domain;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.function.IntPredicate;
 
 /**
  * Validates and normalizes the names, ids, dates and other texts that users enter. Each method returns the accepted
@@ -31,8 +31,6 @@ public final class InputValidation {
 
     /** The last valid date. Years have four digits, because the database compares dates as text. */
     public static final LocalDate LAST_DATE = LocalDate.of(9999, 12, 31);
-
-    private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1," + MAX_ID + "}");
 
     private InputValidation() {}
 
@@ -62,7 +60,7 @@ public final class InputValidation {
 
     /** Checks an id: 1 to {@link #MAX_ID} ASCII letters, digits, dots, hyphens and underscores. */
     public static String checkId(String field, String text) {
-        if (!ID.matcher(text).matches()) {
+        if (text.isEmpty() || text.length() > MAX_ID || hasCharacter(text, InputValidation::isForbiddenInId)) {
             throw new InvalidInput(
                     field,
                     "an id must consist of 1 to " + MAX_ID
@@ -87,7 +85,7 @@ public final class InputValidation {
     public static LocalDate parseDate(String field, String text) {
         LocalDate date;
         try {
-            date = LocalDate.parse(text);
+            date = parseIsoDate(text);
         } catch (DateTimeException e) {
             throw new InvalidInput(field, "give an existing date as YYYY-MM-DD, such as 2023-05-15");
         }
@@ -95,6 +93,22 @@ public final class InputValidation {
             throw new InvalidInput(field, "the date must be between " + FIRST_DATE + " and " + LAST_DATE);
         }
         return date;
+    }
+
+    /** Like {@link LocalDate#parse}, which is slow for the many dates of an import. */
+    private static LocalDate parseIsoDate(String text) {
+        boolean isPlain = text.length() == 10
+                && text.charAt(4) == '-'
+                && text.charAt(7) == '-'
+                && areDigits(text, 0, 4)
+                && areDigits(text, 5, 7)
+                && areDigits(text, 8, 10);
+        return isPlain
+                ? LocalDate.of(
+                        Integer.parseInt(text, 0, 4, 10),
+                        Integer.parseInt(text, 5, 7, 10),
+                        Integer.parseInt(text, 8, 10, 10))
+                : LocalDate.parse(text);
     }
 
     /** Checks a year of birth: 1900 to the year of {@code today}. */
@@ -115,10 +129,34 @@ public final class InputValidation {
         if (stripped.length() > max) {
             throw new InvalidInput(field, field + " must be at most " + max + " characters");
         }
-        if (stripped.chars().anyMatch(c -> Character.isISOControl(c) || isLineSeparator(c) || isDirectionControl(c))) {
+        if (hasCharacter(stripped, c -> Character.isISOControl(c) || isLineSeparator(c) || isDirectionControl(c))) {
             throw new InvalidInput(field, field + " must not contain control characters");
         }
         return stripped;
+    }
+
+    /** Returns whether a part of a text has only ASCII digits. */
+    static boolean areDigits(String text, int from, int to) {
+        for (int i = from; i < to; i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether any character of a text is a wanted one. A stream or a pattern would slow down imports. */
+    static boolean hasCharacter(String text, IntPredicate wanted) {
+        for (int i = 0; i < text.length(); i++) {
+            if (wanted.test(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isForbiddenInId(int c) {
+        return !(c < 128 && Character.isLetterOrDigit(c)) && c != '.' && c != '_' && c != '-';
     }
 
     /** Returns whether this is the Unicode line or paragraph separator, which many programs treat as a line break. */

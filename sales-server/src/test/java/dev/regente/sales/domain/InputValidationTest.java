@@ -24,6 +24,9 @@ class InputValidationTest {
                 "20230515",
                 "",
                 "today",
+                "2023-+5-15",
+                "+023-05-15",
+                "2023-05-1\u0665",
                 "+12023-01-01"
             })
     void invalidDateIsRejected(String text) {
@@ -72,6 +75,8 @@ class InputValidationTest {
     void invalidIdIsRejected() {
         assertThat(InputValidation.checkId("id", "5f0c2f7e-8a9b_1.2")).isNotEmpty();
         assertThatThrownBy(() -> InputValidation.checkId("id", "")).isInstanceOf(InvalidInput.class);
+        assertThat(InputValidation.checkId("id", "Z".repeat(64))).isNotEmpty();
+        assertThatThrownBy(() -> InputValidation.checkId("id", "pão")).isInstanceOf(InvalidInput.class);
         assertThatThrownBy(() -> InputValidation.checkId("id", "a b")).isInstanceOf(InvalidInput.class);
         assertThatThrownBy(() -> InputValidation.checkId("id", "x".repeat(65))).isInstanceOf(InvalidInput.class);
         assertThatThrownBy(() -> InputValidation.checkId("id", "../x")).isInstanceOf(InvalidInput.class);

@@ -108,7 +108,14 @@ public record JsonBody(JsonNode object) {
      * would turn into question marks when the text is stored or hashed.
      */
     private static boolean hasUnpairedSurrogate(String text) {
-        return text.codePoints().anyMatch(codePoint -> Character.getType(codePoint) == Character.SURROGATE);
+        for (int i = 0; i < text.length(); ) {
+            int codePoint = text.codePointAt(i);
+            if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
+                return true;
+            }
+            i += Character.charCount(codePoint);
+        }
+        return false;
     }
 
     /**
