@@ -123,6 +123,7 @@ rem the young generation of a server is no larger than it has to be: the less th
 if "%~1"=="server" set "heap=-Xmn80m -Xmx256m"
 if "%~1"=="server" set "flags="
 if "%~1"=="bench" set "flags="
+if "%~1"=="sales" if "%~2"=="import" set flags="-XX:FreqInlineSize=60" "-XX:InlineSmallCode=800"
 rem force-alone may read the database and the log of a sales server
 if "%~1"=="node" if "%~2"=="force-alone" goto archive
 if "%~1"=="node" goto node

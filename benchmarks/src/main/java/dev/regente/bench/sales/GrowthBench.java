@@ -135,6 +135,9 @@ public final class GrowthBench extends AbstractBenchmark {
 
     /** Returns the options with which the regente script runs the command. */
     private static List<String> listJvmOptions(Step step) {
+        if (step.command().startsWith("sales import ")) {
+            return MeasuredProcess.IMPORT_OPTIONS;
+        }
         if (isOfSales(step)) {
             return MeasuredProcess.CLIENT_OPTIONS;
         }

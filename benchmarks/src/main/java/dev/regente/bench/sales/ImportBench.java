@@ -186,6 +186,6 @@ public final class ImportBench extends AbstractBenchmark {
     private Cost runAndMeasure(String classPath, String mainClass, List<String> arguments, String expected)
             throws IOException, InterruptedException {
         return MeasuredProcess.run(
-                directory, MeasuredProcess.CLIENT_OPTIONS, classPath, mainClass, arguments, expected);
+                directory, MeasuredProcess.IMPORT_OPTIONS, classPath, mainClass, arguments, expected);
     }
 }

@@ -20,8 +20,12 @@ import java.util.List;
  * another class, and writes the CPU time, peak memory and peak heap of this process to a file when the process exits.
  */
 public final class MeasuredProcess {
-    /** The options with which the regente script runs {@code sales}. */
+    /** The options with which the regente script runs {@code sales}, except for imports. */
     static final List<String> CLIENT_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-Xmx256m");
+
+    /** The options with which the regente script runs {@code sales import}. */
+    static final List<String> IMPORT_OPTIONS =
+            List.of("-XX:TieredStopAtLevel=4", "-XX:FreqInlineSize=60", "-XX:InlineSmallCode=800", "-Xmx256m");
 
     /** The CPU time and peak memory of one run, and what it printed. */
     record Cost(double seconds, double mebibytes, double heapMebibytes, String printed) {}
