@@ -4,16 +4,16 @@ import java.util.List;
 
 /** The defaults of releases up to 0.14 that have changed since: a lease of 500 ms, which allows for a clock drift of 1 %. */
 public final class FormerDefaults {
-    private static final List<String> WITH_LEASES = List.of("bully", "ring", "random", "database");
+    private static final List<String> CONFIRMED = List.of("bully", "ring", "random", "database");
 
     private FormerDefaults() {}
 
-    /** Reads a scenario as those releases did. It gets the drift only if it has leases, because an unread key is refused. */
+    /** Reads a scenario as those releases did. Only the checks of a confirmed election read the bound on drift. */
     public static Scenario read(YamlTree stored) {
         YamlTree withLease = setIfAbsent(stored, "lease", "500ms");
         Scenario scenario = ScenarioFormat.read(withLease);
         Scenario.Cluster cluster = scenario.cluster();
-        return cluster.safety().equals("leased") && WITH_LEASES.contains(cluster.algorithm())
+        return !cluster.safety().equals("classic") && CONFIRMED.contains(cluster.algorithm())
                 ? ScenarioFormat.read(setIfAbsent(withLease, "max-clock-drift", "1%"))
                 : scenario;
     }

@@ -82,6 +82,18 @@ class ReleasedFilesTest {
         assertThat(RunFile.parse(recorded.toText()).scenario()).isEqualTo(recorded.scenario());
     }
 
+    /** One clock drifts by 5 %, which is within the present bound. */
+    @Test
+    void recordingWithoutLeasesIsJudgedByTheClockDriftOfItsRelease() throws IOException {
+        RunFile recorded = RunFile.parse(text("0.14/drift-at-tokens.run"));
+
+        assertThat(new ScenarioRun(recorded.scenario())
+                        .run()
+                        .unjudgedGuarantees()
+                        .toString())
+                .contains("clock-bound");
+    }
+
     @Test
     void newRecordingHasThePresentDefaults() {
         Scenario scenario = ScenarioYaml.read("test", "until: 1ms");
