@@ -176,6 +176,10 @@ class PagesFailoverIT extends PagesFixture {
         browser.awaitText("[data-node='2'] .state", "coordena");
         browser.awaitText("[data-node='3'] .state", "coordena");
         assertThat(browser.readText("#demo-error")).isEmpty();
+        // a paused node can be back before the page marks it as down
+        assertThat(browser.executeScript("return import('/web/model.js').then(model => {"
+                        + "const back = {silent: false, wish: null}; model.markDown(back); return back.silent })"))
+                .isEqualTo(false);
         assertThat(browser.drainConsoleErrors()).isEmpty();
         assertThat(browser.findAccessibilityViolations()).isEmpty();
     }

@@ -84,8 +84,9 @@ async function poll(one) {
   if (one.wish && Date.now() > one.wish.until) one.wish = null;
 }
 
-/** Marks a node that this page has just killed or paused: its last report is outdated. */
+/** Marks a node that this page has just killed or paused: its last report is outdated, unless it is back already. */
 export function markDown(one) {
+  if (!one.wish) return;
   one.heardAt = 0;
   one.silent = true;
   one.wish.gone = true;
