@@ -36,6 +36,8 @@ final class NodeHealth implements Checker {
 
     private static final String BOUND = "leader-within-bound";
     private static final Set<String> L1_AND_L2 = Set.of(BOUND, "agreed-leader", "stable-leader");
+    /** These counts grow without end if a starved preferred leader keeps taking the leadership and losing its lease. */
+    private static final Set<String> COUNTS = Set.of("terms-bounded", "leader-changes-bounded");
 
     private record Problem(String reason, boolean isSlow, long untilNanos) {
         Problem endedBy(long nanos) {
@@ -143,7 +145,8 @@ final class NodeHealth implements Checker {
      */
     String excuse(String property, NodeId node) {
         String excuse = excuseByHealth(property, node);
-        if (excuse != null || !L1_AND_L2.contains(property)) {
+        boolean needsFastNodes = L1_AND_L2.contains(property) || (hasPreferredLeader && COUNTS.contains(property));
+        if (excuse != null || !needsFastNodes) {
             return excuse;
         }
         return starvations.keySet().stream()

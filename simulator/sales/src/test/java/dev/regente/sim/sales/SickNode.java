@@ -78,6 +78,11 @@ record SickNode(int nodes, Times times, String kind, List<String> faults, int up
         return new SickNode(nodes, times, kind, List.of(entry), up, down);
     }
 
+    /** Returns whether the node is starved, as the guarantees define it. */
+    boolean isStarved() {
+        return LastingFault.isStarving(faults.get(0), nodes, times.heartbeat());
+    }
+
     /** Returns whether the settings tell the cluster to wait for the node: it is back within the timeout or the lease. */
     boolean isWaitedOut(String safety) {
         return downMillis > 0 && downMillis < (safety.equals("leased") ? times.longer() : times.timeout());
