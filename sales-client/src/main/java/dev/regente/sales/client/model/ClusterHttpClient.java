@@ -33,12 +33,16 @@ final class ClusterHttpClient implements RetryState.Transport {
     private static final int MAX_REPLY_BYTES = 8 << 20;
     private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(2);
 
+    /** Short, so that a machine that is switched off costs little time; see {@link #raiseConnectTimeout}. */
+    private static final Duration FIRST_CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
     private final ObjectMapper json = new ObjectMapper();
     private final TrustedNodes nodes;
     private final RetryPolicy retries;
     private final Locale language;
     private final boolean plainHttpAllowed;
-    private final HttpClient http;
+    private final TrustedAuthorities trust;
+    private volatile HttpClient http;
     private volatile Currency currency = ShopCurrency.DEFAULT;
     private volatile FailoverListener listener = FailoverListener.NONE;
 
@@ -52,7 +56,8 @@ final class ClusterHttpClient implements RetryState.Transport {
         this.retries = retries;
         this.language = language;
         this.plainHttpAllowed = plainHttpAllowed;
-        this.http = trust.createHttpClient();
+        this.trust = trust;
+        this.http = trust.createHttpClient(FIRST_CONNECT_TIMEOUT);
     }
 
     /**
@@ -103,13 +108,26 @@ final class ClusterHttpClient implements RetryState.Transport {
         for (NodeAddress node : nodes.listInPreferredOrder()) {
             try {
                 JsonNode cluster = getFromNode(node, "/api/cluster", null, DISCOVERY_TIMEOUT);
-                nodes.addMembers(parseMembers(cluster, node));
+                addMembers(cluster, node);
                 if (cluster.path("leader").isNumber()) {
                     return;
                 }
             } catch (IOException e) {
                 // Try the next node. If no node responds, the client keeps using the nodes that the user gave.
             }
+        }
+    }
+
+    /** Adds the nodes that a node's view of the cluster lists to the known ones. */
+    void addMembers(JsonNode cluster, NodeAddress reporter) {
+        nodes.addMembers(parseMembers(cluster, reporter));
+    }
+
+    @Override
+    public synchronized void raiseConnectTimeout(Duration timeout) {
+        if (timeout.compareTo(http.connectTimeout().orElseThrow()) > 0) {
+            // The old client completes its open requests, and is then collected.
+            http = trust.createHttpClient(timeout);
         }
     }
 

@@ -52,7 +52,7 @@ public final class EventStream implements AutoCloseable {
     private volatile InputStream openStream;
 
     EventStream(TrustedNodes nodes, String token, Predicate<NodeAddress> maySendSecrets, TrustedAuthorities trust) {
-        this.http = trust.createHttpClient();
+        this.http = trust.createHttpClient(SILENCE_TIMEOUT);
         this.nodes = nodes;
         this.token = token;
         this.maySendSecrets = maySendSecrets;

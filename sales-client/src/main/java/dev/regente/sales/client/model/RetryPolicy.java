@@ -27,6 +27,14 @@ public record RetryPolicy(Duration deadline, Duration attempt, Duration firstPau
         return quarter.compareTo(attempt) < 0 ? quarter : attempt;
     }
 
+    /**
+     * Returns how long a connection may take after one has timed out. It is less than {@link #minAttemptTime}, because
+     * an attempt that is still connecting at the deadline would have an unknown outcome.
+     */
+    Duration maxConnectTime() {
+        return minAttemptTime().multipliedBy(9).dividedBy(10);
+    }
+
     /** Returns the maximum pause after the given round of failures. The first round is 0. */
     Duration maxPauseAfter(int round) {
         Duration grown = firstPause.multipliedBy(1L << Math.min(round, 20));

@@ -52,6 +52,9 @@ final class RetryState {
         /** Blocks until the event has happened or the time has passed. */
         void await(CountDownLatch event, long nanos) throws InterruptedException;
 
+        /** Allows later connections at least this time, because a slow link or a busy machine may need it. */
+        void raiseConnectTimeout(Duration timeout);
+
         /** Returns the cluster's term if the address belongs to a proxy for several nodes, and otherwise 0. */
         long fetchTermBehindProxy(NodeAddress address) throws InterruptedException;
 
@@ -172,6 +175,9 @@ final class RetryState {
                 return null;
             }
             tlsFailuresInARow = 0;
+            if (e instanceof HttpConnectTimeoutException) {
+                transport.raiseConnectTimeout(retries.maxConnectTime());
+            }
             // Only a failed connection attempt proves that the node has not received the request.
             boolean notSent = e instanceof ConnectException || e instanceof HttpConnectTimeoutException;
             failedConnectsInARow = notSent ? failedConnectsInARow + 1 : 0;

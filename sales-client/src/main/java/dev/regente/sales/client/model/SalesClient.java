@@ -357,7 +357,16 @@ public final class SalesClient {
     public List<NodeStatus> fetchStatus() throws SalesException {
         discoverNodes();
         List<NodeStatus> views = fetchStatus(STATUS_TIMEOUT);
-        return views.stream().anyMatch(NodeStatus::hasResponded) ? views : fetchStatus(LONG_STATUS_TIMEOUT);
+        if (views.stream().anyMatch(NodeStatus::hasResponded)) {
+            return views;
+        }
+        http.raiseConnectTimeout(LONG_STATUS_TIMEOUT);
+        views = fetchStatus(LONG_STATUS_TIMEOUT);
+        // The discovery has probably timed out too.
+        views.stream()
+                .filter(NodeStatus::hasResponded)
+                .forEach(view -> http.addMembers(view.cluster(), view.address()));
+        return views.size() == nodes().size() ? views : fetchStatus(LONG_STATUS_TIMEOUT);
     }
 
     private List<NodeStatus> fetchStatus(Duration timeout) throws SalesException {

@@ -72,11 +72,11 @@ public record TrustedAuthorities(SSLContext context) {
         }
     }
 
-    /** Creates a client that accepts these authorities and follows no redirects. */
-    HttpClient createHttpClient() {
+    /** Creates a client that accepts these authorities and follows no redirects. The timeout includes the TLS handshake. */
+    HttpClient createHttpClient(Duration connectTimeout) {
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(Duration.ofSeconds(1))
+                .connectTimeout(connectTimeout)
                 .sslContext(context)
                 .build();
     }

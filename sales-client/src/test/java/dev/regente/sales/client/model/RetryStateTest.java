@@ -1,12 +1,14 @@
 package dev.regente.sales.client.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -24,9 +26,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the table of faulty nodes, which the pages share, in virtual time. */
 class RetryStateTest {
@@ -85,12 +89,52 @@ class RetryStateTest {
         assertThat(network.sent.get(A)).allMatch(CompletableFuture::isDone);
     }
 
+    @Test
+    void machineThatIsSwitchedOffCostsOneSecond() throws SalesException {
+        Network network = new Network(Map.of(A, "connect@999", B, "200"), 0, 0);
+
+        assertThat(sell(network, 30, A, B).status()).isEqualTo(200);
+        assertThat(network.now).isEqualTo(SECOND);
+    }
+
+    @Test
+    void slowConnectionGetsMoreTime() throws SalesException {
+        Network network = new Network(Map.of(A, "connect@2"), 0, 0);
+
+        assertThat(sell(network, 30, A).status()).isEqualTo(200);
+        assertThat(network.sent.get(A)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 8, 12, 13, 14, 30, 31, 32, 300})
+    void saleIsSurelyNotDoneIfNoConnectionIsMade(int deadlineSeconds) {
+        Network network = new Network(Map.of(A, "connect@999", B, "connect@999"), 0, 0);
+
+        SalesException e = catchThrowableOfType(SalesException.class, () -> sell(network, deadlineSeconds, A, B));
+
+        assertThat(e.kind()).isEqualTo(SalesException.Kind.NO_NODE);
+        assertThat(e.outcome()).isEqualTo(FailureOutcome.NOT_DONE);
+    }
+
+    private static ClusterHttpClient.Reply sell(Network network, int deadlineSeconds, NodeAddress... known)
+            throws SalesException {
+        return new RetryState(
+                        ApiRequest.forRecordingSales("/api/sales", null, "token"),
+                        new TrustedNodes(List.of(known)),
+                        RetryPolicy.withDeadline(Duration.ofSeconds(deadlineSeconds)),
+                        FailoverListener.NONE,
+                        network,
+                        () -> network.now)
+                .run();
+    }
+
     private static final class Network implements RetryState.Transport {
         final Map<NodeAddress, List<CompletableFuture<?>>> sent = new HashMap<>();
         long now;
         private final Map<NodeAddress, String> scripts;
         private final TreeMap<Long, List<Runnable>> events = new TreeMap<>();
 
+        private double connectSeconds = 1;
         private int uploads;
         private final int bodyBytes;
         private final int bytesPerSecond;
@@ -144,6 +188,15 @@ class RetryStateTest {
                 case "cut", "paused" -> {}
                 case "stall" -> onBytes.run();
                 case "dead" -> response.completeExceptionally(new ConnectException());
+                case "connect" -> {
+                    if (seconds <= connectSeconds) {
+                        after(seconds, () -> response.complete(new Response(200, A)));
+                    } else {
+                        after(
+                                connectSeconds,
+                                () -> response.completeExceptionally(new HttpConnectTimeoutException("")));
+                    }
+                }
                 case "reset" -> after(seconds, () -> response.completeExceptionally(new IOException()));
                 case "follower" ->
                     response.complete(new Response(307, scripts.get(C).equals("follower") ? A : C));
@@ -168,6 +221,11 @@ class RetryStateTest {
         @Override
         public long fetchTermBehindProxy(NodeAddress address) {
             return !scripts.get(B).equals("proxy") ? 0 : now < 5 * SECOND ? 1 : 2;
+        }
+
+        @Override
+        public void raiseConnectTimeout(Duration timeout) {
+            connectSeconds = Math.max(connectSeconds, timeout.toMillis() / 1000.0);
         }
 
         @Override
