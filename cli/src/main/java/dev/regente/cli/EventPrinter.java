@@ -27,8 +27,6 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     private static final long REPEAT_NANOS = 10_000_000_000L;
     private static final int MAX_REMEMBERED = 64;
-    private static final String RENEWAL_IS_LATE =
-            "the lease was not renewed in time, because this process was paused or the lease store did not answer";
 
     private final Map<String, Long> lastPrinted = new LinkedHashMap<>() {
         @Override
@@ -112,6 +110,13 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         return CLOCK.format(Instant.ofEpochMilli(event.wallMillis())) + " Node " + self + describe(event);
     }
 
+    /** An event does not tell the two causes apart. */
+    private String describeLateRenewal() {
+        return hasStore
+                ? "the lease was not renewed in time, because this process was paused or the lease store did not answer"
+                : "a majority of the voters did not answer in time, or this process was paused";
+    }
+
     /** Describes an event as the rest of a sentence that begins with the node's name, such as "Node 1". */
     private String describe(ElectionEvent event) {
         String node = event.node() == null ? "another node" : formatNode(event.node());
@@ -124,13 +129,11 @@ final class EventPrinter implements Consumer<ElectionEvent> {
             case ELECTED -> formatName(NodeId.of(self)) + " is now the leader" + token + ".";
             case REVOKED ->
                 formatName(NodeId.of(self)) + " is no longer the leader" + token + ": "
-                        + (hasStore && event.reason().equals("quorum-lost")
-                                ? RENEWAL_IS_LATE
+                        + (event.reason().equals("quorum-lost")
+                                ? describeLateRenewal()
                                 : LogPhrases.describeRevokeReason(event.reason()))
                         + ".";
-            case AT_RISK ->
-                " is about to lose leadership: "
-                        + (hasStore ? RENEWAL_IS_LATE : "a majority of the voters is not answering") + ".";
+            case AT_RISK -> " is about to lose leadership: " + describeLateRenewal() + ".";
             case HAND_OFF_WANTED -> " was asked to transfer leadership to " + node + ".";
             case HAND_OFF_ENDED ->
                 event.reason().equals("done")

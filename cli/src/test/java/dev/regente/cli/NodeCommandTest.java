@@ -126,6 +126,6 @@ class NodeCommandTest {
                 .endsWith(" Node 1 follows node 3 (term 7).");
         assertThat(printedLine(false, event(ElectionEvent.Kind.REVOKED, NodeId.of(1), 7, "quorum-lost")))
                 .endsWith(
-                        " Node 1 is no longer the leader (token 7): a majority of the voters did not answer in time.");
+                        " Node 1 is no longer the leader (token 7): a majority of the voters did not answer in time, or this process was paused.");
     }
 }

@@ -123,7 +123,7 @@ class OperatorLogTest {
         assertThat(lines)
                 .containsExactly(
                         "INFO Node 1 (this node) is now the coordinator (term 4).",
-                        "WARN Node 1 is no longer the coordinator (term 4): a majority of the nodes did not answer in time.");
+                        "WARN Node 1 is no longer the coordinator (term 4): a majority of the nodes did not answer in time, or it was paused.");
     }
 
     /** Servers that start together may win two elections in quick succession, although nothing has failed. */
