@@ -126,6 +126,20 @@ class NodeHealthTest {
         assertThat(new ScenarioRun(system, scenario).run().violations()).hasSize(alarms);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            preemption: { afterStable: 3s } | 3 | 60ms | 0
+            preemption: { afterStable: 3s } | 3 | 1ms  | 1
+            preemption: { afterStable: 3s } | 1 | 60ms | 1
+            preemption: sticky              | 3 | 60ms | 1
+            """)
+    void onlyAStarvedPreferredLeaderExcusesTheCounts(String cluster, int node, String delay, int alarms) {
+        Scenario scenario = scenario(cluster, "{ at: 1s, slow-node: %d, by: %s }".formatted(node, delay), "");
+
+        assertThat(runWithPlantedViolation(scenario, "terms-bounded")).hasSize(alarms);
+        assertThat(runWithPlantedViolation(scenario, "leader-changes-bounded")).hasSize(alarms);
+    }
+
     @Test
     void starvedNodeIsNoExcuseIfItMayNotLead() {
         Scenario scenario =
