@@ -38,13 +38,13 @@ final class RecordedIds {
                 .forEach(field -> without.put(field, new BitSet()));
     }
 
-    /** Notes a recorded sale, and returns whether it belongs to an id of the file. */
-    boolean add(Recorded sale, int contentHash) {
+    /** Notes a recorded sale, and returns the index of its line, or -1 if it belongs to no id of the file. */
+    int add(Recorded sale, int contentHash) {
         int index = ids.indexOf(sale.id());
         SuccessorId successor = index < 0 ? SuccessorId.parse(sale.id()).orElse(null) : null;
         index = successor == null ? index : ids.indexOfHash(successor.lineHash());
         if (index < 0) {
-            return false;
+            return -1;
         }
         int generation = successor == null ? 0 : successor.generation();
         if (sale.state() == State.VALID || (!valid.get(index) && generation >= generation(index))) {
@@ -61,7 +61,7 @@ final class RecordedIds {
                 generations[index] = (short) generation;
             }
         }
-        return true;
+        return index;
     }
 
     /** Returns the index of a line, or -1 if the servers have no sale under its id. */

@@ -125,4 +125,20 @@ class WorkbookValuesTest {
                 .map(RecordedSales.Recorded::amount)
                 .containsExactly("13.77", "14.00");
     }
+
+    /** Release 0.14 has read the number as the text of the first import, and that line alone has the first day. */
+    @Test
+    void misreadLineOfTheFirstDayIsListedAndNotTakenForASaleWithAnotherDate() throws IOException {
+        String rows = "<row>" + cell("Date") + cell("Amount") + "</row><row>" + cell("2026-03-01") + "%s</row><row>"
+                + cell("2026-03-02") + cell("7,50") + "</row>";
+        byte[] asMisread = Workbooks.zip(Workbooks.parts(rows.formatted(cell("12.345")), "", Workbooks.STYLES));
+        byte[] file = Workbooks.zip(Workbooks.parts(rows.formatted(cell("#12.345")), "", Workbooks.STYLES));
+        ImportedSales servers = new ImportedSales();
+        servers.importFile(Upload.check(asMisread, List.of()));
+        Upload upload = Upload.check(file, List.of());
+
+        assertThat(servers.importFile(upload).changedCount()).isEqualTo(1);
+        assertThat(upload.result()).isEqualTo("line 2 unclear-amount");
+        assertThat(servers.sales).hasSize(2);
+    }
 }
