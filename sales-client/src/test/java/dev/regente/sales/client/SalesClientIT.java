@@ -295,6 +295,20 @@ class SalesClientIT {
     }
 
     @Test
+    void statusAsksAllNodesAtOnce() throws Exception {
+        FakeNode first = node();
+        FakeNode second = node().cluster();
+        // the first request discovers the nodes
+        first.cluster(first.address(), second.address())
+                .replyWhen(() -> first.asked().size() == 1 || !second.asked().isEmpty());
+        second.replyWhen(() -> first.asked().size() > 1);
+
+        assertThat(client(first.address(), second.address()).fetchStatus())
+                .extracting(NodeStatus::hasResponded)
+                .containsExactly(true, true);
+    }
+
+    @Test
     void statusAsksAgainAfterATimeout() throws Exception {
         FakeNode late = node();
         // the first request discovers the nodes, and the second one is the first attempt

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sales.table.ShopCurrency;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -33,16 +32,12 @@ final class ClusterHttpClient implements RetryState.Transport {
     private static final int MAX_REPLY_BYTES = 8 << 20;
     private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Short, so that a machine that is switched off costs little time; see {@link #raiseConnectTimeout}. */
-    private static final Duration FIRST_CONNECT_TIMEOUT = Duration.ofSeconds(1);
-
     private final ObjectMapper json = new ObjectMapper();
     private final TrustedNodes nodes;
     private final RetryPolicy retries;
     private final Locale language;
     private final boolean plainHttpAllowed;
-    private final TrustedAuthorities trust;
-    private volatile HttpClient http;
+    private final Connections connections;
     private volatile Currency currency = ShopCurrency.DEFAULT;
     private volatile FailoverListener listener = FailoverListener.NONE;
 
@@ -56,8 +51,7 @@ final class ClusterHttpClient implements RetryState.Transport {
         this.retries = retries;
         this.language = language;
         this.plainHttpAllowed = plainHttpAllowed;
-        this.trust = trust;
-        this.http = trust.createHttpClient(FIRST_CONNECT_TIMEOUT);
+        this.connections = new Connections(trust);
     }
 
     /**
@@ -124,11 +118,8 @@ final class ClusterHttpClient implements RetryState.Transport {
     }
 
     @Override
-    public synchronized void raiseConnectTimeout(Duration timeout) {
-        if (timeout.compareTo(http.connectTimeout().orElseThrow()) > 0) {
-            // The old client completes its open requests, and is then collected.
-            http = trust.createHttpClient(timeout);
-        }
+    public void raiseConnectTimeout(Duration timeout) {
+        connections.raiseConnectTimeout(timeout);
     }
 
     @Override
@@ -187,7 +178,7 @@ final class ClusterHttpClient implements RetryState.Transport {
             message.header("Idempotency-Key", request.idempotencyKey().toString());
         }
         message.method(request.method(), body);
-        return http.sendAsync(message.build(), info -> {
+        return connections.client().sendAsync(message.build(), info -> {
             info.headers().firstValue(ShopCurrency.HEADER).ifPresent(this::learnCurrency);
             return new BoundedBodySubscriber(MAX_REPLY_BYTES, onBytes);
         });

@@ -6,7 +6,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ public final class EventStream implements AutoCloseable {
     private final ObjectMapper json = new ObjectMapper();
     private final TrustedNodes nodes;
     private final Predicate<NodeAddress> maySendSecrets;
-    private final HttpClient http;
+    private final Connections connections;
     private final ScheduledExecutorService watchdog = Executors.newSingleThreadScheduledExecutor(work -> {
         Thread thread = new Thread(work, "event-watchdog");
         thread.setDaemon(true);
@@ -52,7 +52,7 @@ public final class EventStream implements AutoCloseable {
     private volatile InputStream openStream;
 
     EventStream(TrustedNodes nodes, String token, Predicate<NodeAddress> maySendSecrets, TrustedAuthorities trust) {
-        this.http = trust.createHttpClient(SILENCE_TIMEOUT);
+        this.connections = new Connections(trust);
         this.nodes = nodes;
         this.token = token;
         this.maySendSecrets = maySendSecrets;
@@ -99,6 +99,8 @@ public final class EventStream implements AutoCloseable {
                     listener.onConnected(node);
                     stopped = readEvents(node, body, listener);
                 }
+            } catch (HttpConnectTimeoutException _) {
+                connections.raiseConnectTimeout(SILENCE_TIMEOUT);
             } catch (IOException e) {
                 // The next node may respond.
                 connected |= openStream != null;
@@ -126,7 +128,8 @@ public final class EventStream implements AutoCloseable {
         if (lastId != null) {
             request.header("Last-Event-ID", lastId);
         }
-        HttpResponse<InputStream> response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response =
+                connections.client().send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
         if (response.statusCode() == 200) {
             busy = false;
             openStream = response.body();

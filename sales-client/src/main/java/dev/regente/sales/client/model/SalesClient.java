@@ -21,6 +21,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * A client of the sales service for one user. Requests are served by the coordinator, which is the cluster's leader.
@@ -369,21 +373,25 @@ public final class SalesClient {
         return views.size() == nodes().size() ? views : fetchStatus(LONG_STATUS_TIMEOUT);
     }
 
+    /** Asks all nodes at once, so that those that are switched off cost only one timeout. */
     private List<NodeStatus> fetchStatus(Duration timeout) throws SalesException {
-        List<NodeStatus> views = new ArrayList<>();
-        for (NodeAddress node : nodes.listInPreferredOrder()) {
-            try {
-                views.add(new NodeStatus(node, fetchClusterViewFrom(node, timeout), null));
-            } catch (IOException e) {
-                views.add(new NodeStatus(
-                        node,
-                        null,
-                        TextSanitizer.sanitize(Objects.requireNonNullElse(e.getMessage(), "no connection"))));
-            } catch (InterruptedException e) {
-                throw SalesException.interrupted();
-            }
+        List<Callable<NodeStatus>> requests = nodes.listInPreferredOrder().stream()
+                .<Callable<NodeStatus>>map(node -> () -> fetchStatusOf(node, timeout))
+                .toList();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            return threads.invokeAll(requests).stream().map(Future::resultNow).toList();
+        } catch (InterruptedException e) {
+            throw SalesException.interrupted();
         }
-        return views;
+    }
+
+    private NodeStatus fetchStatusOf(NodeAddress node, Duration timeout) throws InterruptedException {
+        try {
+            return new NodeStatus(node, fetchClusterViewFrom(node, timeout), null);
+        } catch (IOException e) {
+            return new NodeStatus(
+                    node, null, TextSanitizer.sanitize(Objects.requireNonNullElse(e.getMessage(), "no connection")));
+        }
     }
 
     /**
