@@ -214,6 +214,20 @@ class ImportRoutesIT {
         }
     }
 
+    /** One selection may hold the totals of the other, and both together would then double the money. */
+    @Test
+    void otherLinesOfARecordedFileAreRefusedForAnotherStore() {
+        String file = "data;valor;Canal/2025-09-03;50,00;a/2025-09-03;20,00;b/2025-09-04;35,00;a";
+        String selection = "&answers=%%5B%%22sale=Canal=%s%%22,%%22skip=Canal=%s%%22%%5D";
+        JsonNode first = preview(seller, "&store=martins-1" + selection.formatted("a", "b"), file);
+        record(first, seller);
+
+        JsonNode second = preview(seller, "&store=martins-2" + selection.formatted("b", "a"), file);
+
+        assertThat(first.path("leftTotal").asText()).isEqualTo("85.00");
+        assertThat(second.at("/unusable/reason").asText()).isEqualTo("file-recorded-elsewhere");
+    }
+
     @Test
     void fileOfTheWrongStoreIsRefusedUntilItsImportIsVoided() {
         String file = "data;valor/2025-10-03;50,00/2025-10-04;20,00";
