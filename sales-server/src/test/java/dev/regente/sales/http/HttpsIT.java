@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.tls.ServerTls;
 import dev.regente.sales.http.HttpFixture.Answer;
 import dev.regente.sales.http.routing.RequestForwarder;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
@@ -77,6 +81,30 @@ class HttpsIT {
                                     HttpResponse.BodyHandlers.ofString())
                             .body())
                     .contains("regente_https_certificate_expiry_seconds");
+        }
+    }
+
+    @Test
+    void saleIsForwardedAlthoughTheHandshakeTakesOverASecond() throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (HttpFixture coordinator = node("n1", files);
+                HttpFixture follower = node("n2", files);
+                ServerSocket slowLink = new ServerSocket(0, 1, loopback)) {
+            Thread.ofVirtual().start(new FutureTask<>(() -> {
+                try (Socket near = slowLink.accept();
+                        Socket far = new Socket(loopback, coordinator.uri("/").getPort())) {
+                    Thread.sleep(1100);
+                    Thread.ofVirtual()
+                            .start(new FutureTask<>(() -> near.getInputStream().transferTo(far.getOutputStream())));
+                    return far.getInputStream().transferTo(near.getOutputStream());
+                }
+            }));
+            follower.log.follow(URI.create("https://127.0.0.1:" + slowLink.getLocalPort()));
+
+            Answer answer =
+                    follower.post("/api/sales?forward=true", coordinator.logIn(ANA), sale("a", "martins-1", "1"));
+
+            assertThat(answer.status()).isEqualTo(201);
         }
     }
 

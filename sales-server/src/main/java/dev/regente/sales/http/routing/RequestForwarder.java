@@ -45,7 +45,10 @@ public final class RequestForwarder {
     private static final int MAX_HOPS = 9;
 
     private static final QueuedLog LOG = QueuedLog.of(RequestForwarder.class);
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
+    /** Includes the TLS handshake. A coordinator that is down is abandoned earlier, when another one is elected. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     /** A report may take long. The client decides how long to wait, and the request ends when the client leaves. */
