@@ -237,6 +237,16 @@ class FollowerIT {
                 .isEqualTo(401);
     }
 
+    /** Follows the advice of the page on the API. */
+    @Test
+    void staleReadThatGot401SucceedsWithTheSameTokenOnceTheSessionIsReplicated() {
+        assertThat(follower.get("/api/stores?stale=true", "known").status()).isEqualTo(401);
+
+        assertThat(follower.get("/api/stores?stale=true", openSessionOnFollower())
+                        .status())
+                .isEqualTo(200);
+    }
+
     /** Opens a session in the follower's own copy, as replication would. */
     private String openSessionOnFollower() {
         long now = follower.clock.millis();
