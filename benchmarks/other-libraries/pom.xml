@@ -16,11 +16,11 @@
 
   <properties>
     <curator.version>5.9.0</curator.version>
-    <fabric8.version>7.4.0</fabric8.version>
-    <jgroups.version>5.5.7.Final</jgroups.version>
-    <jraft.version>1.3.15.bugfix</jraft.version>
-    <shedlock.version>6.9.2</shedlock.version>
-    <spring-integration.version>6.5.10</spring-integration.version>
+    <fabric8.version>8.0.0</fabric8.version>
+    <jgroups.version>5.5.9.Final</jgroups.version>
+    <jraft.version>1.4.1</jraft.version>
+    <shedlock.version>7.12.0</shedlock.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
     <!-- they come as they are -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
@@ -55,7 +55,7 @@
     </dependency>
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
-      <artifactId>shedlock-provider-jdbc</artifactId>
+      <artifactId>shedlock-provider-jdbc-template</artifactId>
       <version>${shedlock.version}</version>
     </dependency>
     <dependency>

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
-import net.javacrumbs.shedlock.provider.jdbc.JdbcLockProvider;
+import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 
 /**
  * A benchmark node that uses ShedLock. ShedLock has no leader election, so an instance counts as the leader while it
@@ -20,13 +20,13 @@ public final class ShedLockInstance {
 
     private final BenchmarkNode self;
     private final LockDatabase database;
-    private final JdbcLockProvider locks;
+    private final JdbcTemplateLockProvider locks;
     private Optional<SimpleLock> held = Optional.empty();
 
     private ShedLockInstance(BenchmarkNode self, LockDatabase database) {
         this.self = self;
         this.database = database;
-        this.locks = new JdbcLockProvider(database.source());
+        this.locks = new JdbcTemplateLockProvider(database.source());
     }
 
     /** Runs the instance. It takes the arguments described in {@link LockDatabase}. */

@@ -13,7 +13,8 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
  */
 public final class SpringIntegrationInstance {
     private static final String TABLE = "int_lock (lock_key CHAR(36) NOT NULL, region VARCHAR(100) NOT NULL,"
-            + " client_id CHAR(36), created_date TIMESTAMP NOT NULL, PRIMARY KEY (lock_key, region))";
+            + " client_id CHAR(36), created_date TIMESTAMP NOT NULL, expired_after TIMESTAMP NOT NULL,"
+            + " PRIMARY KEY (lock_key, region))";
 
     private SpringIntegrationInstance() {}
 
@@ -22,7 +23,6 @@ public final class SpringIntegrationInstance {
         BenchmarkNode self = BenchmarkNode.of(args);
         LockDatabase database = LockDatabase.open(args, TABLE);
         DefaultLockRepository repository = new DefaultLockRepository(database.source());
-        repository.setTimeToLive((int) database.lease().toMillis());
         repository.setTransactionManager(new JdbcTransactionManager(database.source()));
         repository.afterPropertiesSet();
         repository.afterSingletonsInstantiated();
@@ -35,7 +35,7 @@ public final class SpringIntegrationInstance {
             }
         };
         LockRegistryLeaderInitiator initiator =
-                new LockRegistryLeaderInitiator(new JdbcLockRegistry(repository), candidate);
+                new LockRegistryLeaderInitiator(new JdbcLockRegistry(repository, database.lease()), candidate);
         initiator.setHeartBeatMillis(database.renewalInterval().toMillis());
         initiator.start();
         self.reportJoined();
