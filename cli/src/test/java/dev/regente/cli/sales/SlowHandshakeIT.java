@@ -85,6 +85,17 @@ class SlowHandshakeIT {
     }
 
     @Test
+    void statusShowsASlowNodeBesideAFastOne() throws Exception {
+        NodeAddress slow = startNode("{}");
+        NodeAddress fast = startNode("{\"leader\":1,\"nodes\":[{\"http\":\"" + slow + "\"}]}", Duration.ZERO);
+
+        assertThat(client(fast).fetchStatus())
+                .allMatch(NodeStatus::hasResponded)
+                .extracting(NodeStatus::address)
+                .containsExactlyInAnyOrder(fast, slow);
+    }
+
+    @Test
     void eventsArrive() throws Exception {
         NodeAddress node = startNode("event: cluster\ndata: {\"term\":7}\n\n");
         List<JsonNode> events = new ArrayList<>();
@@ -107,14 +118,18 @@ class SlowHandshakeIT {
         return client;
     }
 
-    /** Starts a node that delays each handshake, and gives the same response to every request. */
     private NodeAddress startNode(String response) throws IOException {
+        return startNode(response, DELAY);
+    }
+
+    /** Starts a node that delays each handshake, and gives the same response to every request. */
+    private NodeAddress startNode(String response, Duration delay) throws IOException {
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
         server.setHttpsConfigurator(new HttpsConfigurator(serverContext) {
             @Override
             public void configure(HttpsParameters parameters) {
                 try {
-                    Thread.sleep(DELAY);
+                    Thread.sleep(delay);
                 } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }

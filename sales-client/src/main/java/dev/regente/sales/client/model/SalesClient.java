@@ -353,20 +353,23 @@ public final class SalesClient {
     }
 
     /**
-     * Asks every known node for its view of the cluster, without a session. If none responds, all are asked again with
-     * a longer timeout, because on a busy machine the first TLS handshake alone can exceed the normal timeout.
+     * Asks every known node for its view of the cluster, without a session. If none responds, or one with HTTPS does
+     * not, all are asked again with a longer timeout: on a slow link, the TLS handshake alone can exceed the normal one.
      *
      * @throws SalesException only if interrupted; a node that does not respond is part of the result
      */
     public List<NodeStatus> fetchStatus() throws SalesException {
         discoverNodes();
         List<NodeStatus> views = fetchStatus(STATUS_TIMEOUT);
-        if (views.stream().anyMatch(NodeStatus::hasResponded)) {
+        boolean handshakeMayBeSlow = views.stream()
+                .anyMatch(
+                        view -> !view.hasResponded() && view.address().scheme().equals("https"));
+        if (!handshakeMayBeSlow && views.stream().anyMatch(NodeStatus::hasResponded)) {
             return views;
         }
         http.raiseConnectTimeout(LONG_STATUS_TIMEOUT);
         views = fetchStatus(LONG_STATUS_TIMEOUT);
-        // The discovery has probably timed out too.
+        // The discovery may have timed out too.
         views.stream()
                 .filter(NodeStatus::hasResponded)
                 .forEach(view -> http.addMembers(view.cluster(), view.address()));
