@@ -88,6 +88,15 @@ class ElectionSweepTest {
                 .isEmpty();
     }
 
+    /** Node 1 gets a yes to its pre-vote, is paused and cut off, and campaigns when its lap times out. */
+    @Test
+    void campaignJustAfterAPauseIsNoViolation() {
+        long seed = 521_133_501;
+        Scenario scenario = ElectionScenarios.swarm(NominationAlgorithm.RING, "tokens", 3, seed, Choices.seeded(seed));
+        assertThat(GeneratedRun.check(new ElectionSystem(), scenario).violations())
+                .isEmpty();
+    }
+
     /** Otherwise the sweep with other members would prove nothing. */
     @Test
     void lastWantedMembersVoteInTheEnd() {
