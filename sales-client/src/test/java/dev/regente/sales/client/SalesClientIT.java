@@ -321,6 +321,29 @@ class SalesClientIT {
         assertThat(late.asked("/api/cluster")).hasSize(3);
     }
 
+    @Test
+    void statusShowsAllMembersAlthoughTheDiscoveryTimedOut() throws Exception {
+        FakeNode given = node();
+        FakeNode other = node().cluster();
+        given.neverReply("GET", "/api/cluster").cluster(given.address(), other.address());
+
+        assertThat(client(given.address()).fetchStatus())
+                .extracting(NodeStatus::address)
+                .containsExactlyInAnyOrder(given.address(), other.address());
+    }
+
+    @Test
+    void statusIgnoresTheListOfARemovedNode() throws Exception {
+        FakeNode member = node();
+        member.cluster(member.address());
+        String outdated = "{\"leader\":null,\"nodes\":[{\"http\":\"" + node().address() + "\"}]}";
+        FakeNode removed = node().on("GET", "/api/cluster", 200, outdated);
+
+        assertThat(client(member.address(), removed.address()).fetchStatus())
+                .extracting(NodeStatus::address)
+                .containsExactlyInAnyOrder(member.address(), removed.address());
+    }
+
     private static SalesClient impatientClient(NodeAddress... known) {
         RetryPolicy policy = new RetryPolicy(
                 Duration.ofMinutes(5), Duration.ofMillis(200), Duration.ofMillis(2), Duration.ofMillis(20));

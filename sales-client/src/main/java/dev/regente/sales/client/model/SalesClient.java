@@ -360,7 +360,7 @@ public final class SalesClient {
      */
     public List<NodeStatus> fetchStatus() throws SalesException {
         discoverNodes();
-        List<NodeStatus> views = fetchStatus(STATUS_TIMEOUT);
+        List<NodeStatus> views = fetchStatusOfAllMembers(STATUS_TIMEOUT);
         boolean handshakeMayBeSlow = views.stream()
                 .anyMatch(
                         view -> !view.hasResponded() && view.address().scheme().equals("https"));
@@ -368,12 +368,23 @@ public final class SalesClient {
             return views;
         }
         http.raiseConnectTimeout(LONG_STATUS_TIMEOUT);
-        views = fetchStatus(LONG_STATUS_TIMEOUT);
-        // The discovery may have timed out too.
-        views.stream()
-                .filter(NodeStatus::hasResponded)
+        return fetchStatusOfAllMembers(LONG_STATUS_TIMEOUT);
+    }
+
+    /**
+     * Also asks the members that the responses name, because the discovery may have timed out. A node that knows no
+     * coordinator may have been removed, so its list counts only if no node knows one.
+     */
+    private List<NodeStatus> fetchStatusOfAllMembers(Duration timeout) throws SalesException {
+        List<NodeStatus> views = fetchStatus(timeout);
+        List<NodeStatus> responses =
+                views.stream().filter(NodeStatus::hasResponded).toList();
+        List<NodeStatus> withCoordinator = responses.stream()
+                .filter(view -> view.cluster().path("leader").isNumber())
+                .toList();
+        (withCoordinator.isEmpty() ? responses : withCoordinator)
                 .forEach(view -> http.addMembers(view.cluster(), view.address()));
-        return views.size() == nodes().size() ? views : fetchStatus(LONG_STATUS_TIMEOUT);
+        return views.size() == nodes().size() ? views : fetchStatus(timeout);
     }
 
     /** Asks all nodes at once, so that those that are switched off cost only one timeout. */
