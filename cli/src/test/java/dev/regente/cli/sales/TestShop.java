@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -126,7 +127,13 @@ final class TestShop {
                 .header("Authorization", "Bearer " + manager.session().token())
                 .POST(HttpRequest.BodyPublishers.ofString(text))
                 .build();
-        HttpResponse<String> answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+        // Like the page, wait for a coordinator: on a busy machine, the servers may be electing one.
+        AtomicReference<HttpResponse<String>> last = new AtomicReference<>();
+        RealCluster.await("a coordinator answers the preview", () -> {
+            last.set(HTTP.send(request, HttpResponse.BodyHandlers.ofString()));
+            return last.get().statusCode() != 503;
+        });
+        HttpResponse<String> answer = last.get();
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return JSON.readTree(answer.body());
     }
