@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -327,6 +328,56 @@ class StaleDiskIT {
             awaitLeaderAmong(restored);
             assertThat(membersOf(1)).hasSize(restored.length);
             stop(restored);
+        }
+    }
+
+    /** Both voters are restored, and make other changes than those that the observer 3 has stored. */
+    @Test
+    void observerWithAnotherHistoryGetsNoVoteAndReturnsUnderANewNumber() throws Exception {
+        start(1, peers(1, 2));
+        start(2, peers(1, 2));
+        awaitLeaderAmong(1, 2);
+        start(3, peers(1, 2, -3));
+        addObservers(3);
+        stop(1, 2);
+        for (int id : new int[] {1, 2}) {
+            saveCopy(id);
+            move("copy", "copy" + id);
+            start(id, peers(1, 2));
+        }
+        awaitLeaderAmong(1, 2);
+        addObservers(5, 6, 9);
+        await(() -> membersOf(3).contains(9));
+        stop(1, 2, 3);
+        for (int id : new int[] {1, 2}) {
+            move("n" + id, "lost" + id);
+            move("copy" + id, "n" + id);
+            start(id, peers(1, 2));
+        }
+        awaitLeaderAmong(1, 2);
+        addObservers(7, 8);
+        start(3, peers(1, 2, -3));
+        await(() -> ignoring.containsAll(List.of("1 ignores n3", "2 ignores n3")), () -> ignoring);
+        Members members = running.get(1).members();
+
+        assertThatThrownBy(() -> members.add(3, address(3), step -> {
+                    if (step.contains("would never vote")) {
+                        throw new CancellationException(step);
+                    }
+                }))
+                .hasMessageContaining("remove it, and add its machine with a new number");
+        assertThat(members.list()).anyMatch(each -> each.id() == 3 && each.role() == Role.OBSERVER);
+
+        stop(3);
+        members.remove(3, step -> {});
+        start(4, peers(1, 2, -4));
+        members.add(4, address(4), step -> {});
+        awaitLeaderAmong(1, 2, 4);
+    }
+
+    private void addObservers(int... ids) throws Exception {
+        for (int id : ids) {
+            running.get(1).members().add(id, address(id) + "/observer", step -> {});
         }
     }
 

@@ -286,6 +286,12 @@ public final class MemberService {
             return new Wait(id + " must connect before it gets a vote (" + link + "): start it with "
                     + MemberClient.AS_NEW_NODE);
         }
+        if (kernel.ignores(id) && !add.force()) {
+            // No refusal, because this passes by itself if the peer only has to learn that it runs on a copy.
+            return new Wait(id + " would never vote while the leader ignores it, for its history of members or as a"
+                    + " clone. If this lasts, stop it, remove it, and add its machine with a new number and an empty"
+                    + " directory. " + MemberClient.CHECK_DATA);
+        }
         long disk = hasDifferentDisk(id) ? loop.getPeerDirectoryId(id) : 0;
         List<Member> members = replaceMember(new Member(id, add.role(), present.priority(), add.address(), disk));
         return refuseIfDiskDiffers(add)
