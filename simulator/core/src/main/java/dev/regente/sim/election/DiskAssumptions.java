@@ -6,7 +6,6 @@ import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.MemberList;
-import dev.regente.election.protocol.MembershipFork;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
@@ -139,6 +138,7 @@ final class DiskAssumptions implements Checker {
             markDisksLost(disk + "skipped to the same terms as an earlier one");
         }
         highestSkippedTo = Math.max(highestSkippedTo, admitted.promisedTerm());
+        disturbances.recordSkipAmongTwoVoters();
         for (NodeId other : world.nodes()) {
             TermRecord unasked = readRecord(other, world).orElse(null);
             MemberList theirs = unasked == null ? null : unasked.memberList();
@@ -167,25 +167,6 @@ final class DiskAssumptions implements Checker {
         return world.nodes().stream()
                 .filter(node -> admissions.hasLostDisk(node) && isToldThatItIsAlone(node, world))
                 .anyMatch(node -> findNewestVoters(world).equals(Set.of(node)));
-    }
-
-    /**
-     * Returns whether two running nodes ignore each other (rule R15), because a disk of one of two voters has skipped terms
-     * and gone on from an older list than one of them has. Without skipped terms, a fork is no stated exception.
-     */
-    static boolean haveForked(NodeId one, NodeId other, World world) {
-        MemberList first = findList(one, world);
-        MemberList second = findList(other, world);
-        return first != null
-                && second != null
-                && Math.abs(first.term() - second.term()) > TermRecord.Disk.LEAP / 2
-                && MembershipFork.detect(first, second).isPresent();
-    }
-
-    private static MemberList findList(NodeId node, World world) {
-        return world.isUp(node) && world.kernel(node, ElectionProgram.PART) instanceof ElectionKernel kernel
-                ? kernel.memberList()
-                : null;
     }
 
     private static boolean isToldThatItIsAlone(NodeId node, World world) {
