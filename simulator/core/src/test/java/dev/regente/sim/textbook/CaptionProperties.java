@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -164,18 +165,7 @@ class CaptionProperties {
     @Property(tries = 150, seed = "1", edgeCases = EdgeCasesMode.FIRST)
     void eachSentenceIsTrueAndEachMessageIsInThePictureOrTheText(@ForAll("exercises") Exercise exercise)
             throws IOException {
-        ExerciseTrace trace = new ExerciseTrace(exercise.scenario());
-        String request = JSON.writeValueAsString(Map.of("language", "en", "yaml", exercise.yaml()));
-        JsonNode rounds = JSON.readTree(TextbookExerciseRunner.handleRequest(YamlTree.parse("request", request)))
-                .get("rounds");
-        for (int number = 1; number < rounds.size(); number++) {
-            JsonNode round = rounds.get(number);
-            Moment moment = new Moment(exercise, trace, round.get("at").asLong());
-            String text =
-                    round.get("caption").asText() + "\n" + round.get("waits").asText();
-            text.lines().filter(line -> !line.isEmpty()).forEach(moment::checkSentence);
-            moment.checkMessages(round.get("panel").asText(), text);
-        }
+        checkRounds(exercise);
         Statistics.label("sentence")
                 .coverage(counts -> Stream.of(
                                 "send to the next node",
@@ -189,6 +179,28 @@ class CaptionProperties {
                         .forEach(kind -> counts.checkPattern(kind + ".*").count(count -> count >= 5)));
         Statistics.label("content")
                 .coverage(counts -> counts.check("only in the text").count(count -> count >= 1));
+    }
+
+    /** The restart of node 0 closes its connection, so node 1 skips it before the timeout. */
+    @Example
+    void nodeThatSkipsARestartedOneKeepsItsList() throws IOException {
+        List<String> faults = List.of("{ at: 1130us, crash: 0, silent: true }", "{ at: 2260us, restart: 0 }");
+        checkRounds(new Exercise("ring", false, List.of(0, 1, 2), List.of(2), List.of(0, 1), faults));
+    }
+
+    private static void checkRounds(Exercise exercise) throws IOException {
+        ExerciseTrace trace = new ExerciseTrace(exercise.scenario());
+        String request = JSON.writeValueAsString(Map.of("language", "en", "yaml", exercise.yaml()));
+        JsonNode rounds = JSON.readTree(TextbookExerciseRunner.handleRequest(YamlTree.parse("request", request)))
+                .get("rounds");
+        for (int number = 1; number < rounds.size(); number++) {
+            JsonNode round = rounds.get(number);
+            Moment moment = new Moment(exercise, trace, round.get("at").asLong());
+            String text =
+                    round.get("caption").asText() + "\n" + round.get("waits").asText();
+            text.lines().filter(line -> !line.isEmpty()).forEach(moment::checkSentence);
+            moment.checkMessages(round.get("panel").asText(), text);
+        }
     }
 
     /**
@@ -363,9 +375,13 @@ class CaptionProperties {
                                 .allMatch(to ->
                                         trace.sentBy(node, at).anyMatch(sent -> sent.to() == to && is(sent, "OK")));
             } else if (reason.endsWith("in the list")) {
-                // A node that has skipped all others keeps the list that it sent last.
-                Stream<Message> skipped = trace.sentBy(node, at - TIMEOUT)
-                        .filter(sent -> sent.arrival() < 0 && exercise.successorOf(sent.to()) == node);
+                // A node that has skipped all others keeps the list that it sent last. A closed connection ends its
+                // wait early.
+                long latest = trace.did(node, at, "link-down", -1) ? at : at - TIMEOUT;
+                Stream<Message> skipped = trace.messages()
+                        .filter(sent -> sent.from() == node && sent.at() >= at - TIMEOUT && sent.at() <= latest)
+                        .filter(sent -> sent.arrival() < 0 || sent.arrival() + LATENCY > at)
+                        .filter(sent -> exercise.successorOf(sent.to()) == node);
                 return Stream.concat(trace.receivedBy(node, at), skipped)
                         .map(got -> parseNodes(got.label().content()))
                         .anyMatch(list -> list.contains(named.get(0))
