@@ -2,7 +2,6 @@ package dev.regente.page;
 
 import dev.regente.support.Programs;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -12,7 +11,10 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.remote.http.ClientConfig;
 
-/** Starts the installed Chromium in headless mode. */
+/**
+ * Starts the headless shell of the installed Chromium. It has the engine of the whole browser, but draws no tabs and
+ * toolbars, which would take more processor time than the pages do.
+ */
 final class ChromiumLauncher {
     /**
      * Selenium's logger. It is silenced because Selenium warns that its DevTools client, which is not used here, does
@@ -30,11 +32,10 @@ final class ChromiumLauncher {
     static ChromeDriver start(String language) {
         SELENIUM.setLevel(Level.SEVERE);
         ChromeOptions options = new ChromeOptions();
-        options.setBinary(requireProgram("chromium").toString());
+        options.setBinary(requireProgram("chromium-headless-shell").toString());
         // The tests use self-signed certificates.
         options.setAcceptInsecureCerts(true);
         options.addArguments(
-                "--headless=new",
                 "--no-sandbox",
                 "--disable-gpu",
                 "--disable-quic",
@@ -42,8 +43,8 @@ final class ChromiumLauncher {
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--disable-sync",
-                "--lang=" + language);
-        options.setExperimentalOption("prefs", Map.of("intl.accept_languages", language));
+                "--lang=" + language,
+                "--accept-lang=" + language);
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.WARNING);
         options.setCapability("goog:loggingPrefs", logs);
@@ -57,6 +58,6 @@ final class ChromiumLauncher {
     }
 
     private static Path requireProgram(String name) {
-        return Programs.require(name, "apt-get install chromium chromium-driver");
+        return Programs.require(name, "apt-get install chromium-headless-shell chromium-driver");
     }
 }
