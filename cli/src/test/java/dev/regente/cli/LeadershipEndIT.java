@@ -123,7 +123,8 @@ class LeadershipEndIT {
         }
         List<String> words = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        words.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
+        words.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        words.addAll(SharedClasses.options());
         words.addAll(List.of(Main.class.getName(), "run", "--id=1", "--peers=" + peers, "--data=n1", "--trace=trace"));
         words.addAll(List.of("--lease=" + leaseSeconds + "s", "--grace=" + leaseSeconds / 2 + "s"));
         words.addAll(List.of("--", "sh", "-c", PROGRAM));

@@ -42,7 +42,7 @@ class NodeCommandIT {
         words.addAll(List.of("--data", directory.resolve("n" + id).toString()));
         // so that a leader does not lose its lease because the machine is busy
         words.addAll(List.of("--timeout", "1s", "--lease", "1s"));
-        return ProcessCluster.java(List.of("-Xmx64m"), Main.class.getName(), words);
+        return SharedClasses.java(List.of("-Xmx64m"), Main.class, words);
     }
 
     private void recordLeader(int id, String line) {

@@ -59,7 +59,8 @@ class OtherMachinesIT {
     private static List<String> java(Class<?> main, String arguments) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> words = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=tmp"));
-        words.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        words.addAll(SharedClasses.options());
+        words.add(main.getName());
         words.addAll(List.of(arguments.split(" ")));
         return words;
     }

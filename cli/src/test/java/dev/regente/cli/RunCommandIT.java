@@ -211,7 +211,8 @@ class RunCommandIT {
     private Process startProcess(List<String> prefix, List<String> options, String log) throws Exception {
         List<String> words = new ArrayList<>(prefix);
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
+        words.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        words.addAll(SharedClasses.options());
         words.addAll(List.of(Main.class.getName(), "run"));
         words.addAll(options);
         return new ProcessBuilder(words)

@@ -325,8 +325,9 @@ final class Stalls {
             this.cluster = cluster;
             List<String> words = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-            words.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"));
-            words.addAll(List.of(System.getProperty("java.class.path"), Main.class.getName(), "run", "--id=" + id));
+            words.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+            words.addAll(SharedClasses.options());
+            words.addAll(List.of(Main.class.getName(), "run", "--id=" + id));
             words.addAll(List.of("--peers=" + peers, "--data=" + directory.resolve("n" + id), "--grace=200ms"));
             words.addAll(List.of("--lease=" + LEASE.toMillis() + "ms", "--", "sh", "-c"));
             words.add("trap '' TERM; echo $$ $REGENTE_TOKEN > $0.new; mv $0.new $0; exec sleep 600");

@@ -3,6 +3,7 @@ package dev.regente.cli.outbox;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.cli.SharedClasses;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.support.Postgres;
 import java.nio.file.Path;
@@ -52,10 +53,7 @@ class OutboxRelayIT {
             execute(postgres.url(), "CREATE DATABASE relay");
             execute(url, "CREATE TABLE outbox (id BIGINT PRIMARY KEY, payload TEXT)");
             execute(url, "INSERT INTO outbox SELECT n, 'order ' || n FROM generate_series(1, " + BACKLOG + ") n");
-            List<String> command = ProcessCluster.java(
-                    List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"),
-                    RelayInstance.class.getName(),
-                    List.of(url, receiver.url()));
+            List<String> command = SharedClasses.java(List.of(), RelayInstance.class, List.of(url, receiver.url()));
             try (ProcessCluster processes = new ProcessCluster(directory, 3, id -> command)) {
                 cluster = processes.listener(this::read);
                 startAll();

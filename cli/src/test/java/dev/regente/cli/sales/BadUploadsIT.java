@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.bench.sales.SalesCluster;
+import dev.regente.cli.SharedClasses;
 import dev.regente.sales.client.model.NodeAddress;
 import dev.regente.sales.client.model.RetryPolicy;
 import dev.regente.sales.client.model.Sale;
@@ -142,7 +143,8 @@ class BadUploadsIT {
     void nodesLiveThroughEveryFileWhileSalesGoOn(@TempDir Path directory) throws Exception {
         AtomicBoolean selling = new AtomicBoolean(true);
         try (SalesCluster servers = new SalesCluster(directory, 3)
-                .withJvmOptions(id -> List.of("-Xmx256m", "-Xmn80m", "-XX:+ExitOnOutOfMemoryError"))
+                .withJvmOptions(id -> OperatedServers.join(
+                        SharedClasses.options(), List.of("-Xmx256m", "-Xmn80m", "-XX:+ExitOnOutOfMemoryError")))
                 .withServerOptions(id -> List.of("--no-rehearsal"))) {
             cluster = servers;
             servers.processes().startAll();

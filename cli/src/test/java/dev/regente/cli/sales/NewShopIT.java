@@ -3,6 +3,7 @@ package dev.regente.cli.sales;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.cli.Main;
+import dev.regente.cli.SharedClasses;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sales.client.model.NodeAddress;
@@ -29,9 +30,9 @@ class NewShopIT extends PagesFixture {
 
     private List<String> server(String arguments) {
         Stream<String> data = Stream.of("--data", directory.resolve("data").toString());
-        return ProcessCluster.java(
+        return SharedClasses.java(
                 List.of("-Xmx128m"),
-                Main.class.getName(),
+                Main.class,
                 Stream.concat(Stream.of(("server " + arguments).split(" ")), data)
                         .toList());
     }

@@ -2,6 +2,8 @@ package dev.regente.cli.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.cli.Main;
+import dev.regente.cli.SharedClasses;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sales.client.model.NodeAddress;
@@ -59,8 +61,7 @@ final class OperatedServers implements AutoCloseable {
     }
 
     private static List<String> toJava(boolean isServer, List<String> arguments) {
-        return ProcessCluster.java(
-                List.of("-Xmx128m", "-Dregente.endWithParent=" + isServer), "dev.regente.cli.Main", arguments);
+        return SharedClasses.java(List.of("-Xmx128m", "-Dregente.endWithParent=" + isServer), Main.class, arguments);
     }
 
     static List<String> join(List<String> first, List<String> second) {

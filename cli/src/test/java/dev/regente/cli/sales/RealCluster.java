@@ -2,6 +2,7 @@ package dev.regente.cli.sales;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.bench.sales.SalesCluster;
+import dev.regente.cli.SharedClasses;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sales.client.model.NodeAddress;
 import dev.regente.sales.client.model.NodeStatus;
@@ -51,18 +52,17 @@ public final class RealCluster implements AutoCloseable {
 
     /** Starts all nodes and waits until the principal serves and holds the sample data. */
     public static RealCluster start(Path directory, String... more) throws Exception {
-        return start(directory, id -> System.getProperty("java.class.path"), more);
+        return start(directory, id -> SharedClasses.options(), more);
     }
 
-    /** @param build the class path of a node, asked for at each of its starts */
-    static RealCluster start(Path directory, IntFunction<String> build, String... more) throws Exception {
+    /** @param build the JVM options with the class path of a node, asked for at each of its starts */
+    static RealCluster start(Path directory, IntFunction<List<String>> build, String... more) throws Exception {
         return new RealCluster(directory, "http", TrustedAuthorities.ofDefaultTrustStore(), more).startProcesses(build);
     }
 
     /** Starts servers with HTTPS. The options name their certificates, which {@code trust} accepts. */
     static RealCluster https(Path directory, TrustedAuthorities trust, String... options) throws Exception {
-        return new RealCluster(directory, "https", trust, options)
-                .startProcesses(id -> System.getProperty("java.class.path"));
+        return new RealCluster(directory, "https", trust, options).startProcesses(id -> SharedClasses.options());
     }
 
     /**
@@ -90,8 +90,8 @@ public final class RealCluster implements AutoCloseable {
         return cluster;
     }
 
-    private RealCluster startProcesses(IntFunction<String> build) throws Exception {
-        servers.withJvmOptions(id -> List.of("-Xmx128m", "-cp", build.apply(id)));
+    private RealCluster startProcesses(IntFunction<List<String>> build) throws Exception {
+        servers.withJvmOptions(id -> OperatedServers.join(List.of("-Xmx128m"), build.apply(id)));
         try {
             for (int id = 3; id > 0; id--) {
                 servers.processes().start(id); // the principal first: it need not take over from another

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.cli.Main;
+import dev.regente.cli.SharedClasses;
 import dev.regente.sales.client.model.NodeAddress;
 import dev.regente.sales.client.model.ReportQuery;
 import dev.regente.sales.client.model.Sale;
@@ -41,14 +42,14 @@ class RollingUpgradeIT {
 
     @Test
     void rollingUpgradeAndRollbackLoseNoSale() throws Exception {
-        String newer = System.getProperty("java.class.path");
-        String older = ReleasedLibraries.OF_CHECKOUT.findClassPathOfPreviousServer();
-        Map<Integer, String> builds = new ConcurrentHashMap<>();
+        List<String> newer = SharedClasses.options();
+        List<String> older = List.of("-cp", ReleasedLibraries.OF_CHECKOUT.findClassPathOfPreviousServer());
+        Map<Integer, List<String>> builds = new ConcurrentHashMap<>();
         try (RealCluster cluster =
                 RealCluster.start(directory.resolve("cluster"), id -> builds.getOrDefault(id, older))) {
             SellerThread seller = new SellerThread(cluster);
             seller.start();
-            for (String build : List.of(newer, older)) {
+            for (List<String> build : List.of(newer, older)) {
                 for (int id : List.of(1, 2, 3)) {
                     builds.put(id, build);
                     restart(cluster, id);
@@ -91,10 +92,10 @@ class RollingUpgradeIT {
         ana.recordBatch(new SaleBatch(List.of(sale)), UUID.randomUUID(), "till.csv");
     }
 
-    private void changeMembers(RealCluster cluster, String build, String action, String node) throws Exception {
+    private void changeMembers(RealCluster cluster, List<String> build, String action, String node) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command =
-                new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", build));
+        List<String> command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        command.addAll(build);
         command.addAll(List.of(Main.class.getName(), "server", action, node, "--peers", cluster.peers()));
         ReleasedLibraries.run(directory, command.toArray(String[]::new));
     }
