@@ -894,6 +894,11 @@
               <quiet>true</quiet>
               <legacyMode>${javadoc.on.class.path}</legacyMode>
               <notimestamp>true</notimestamp>
+              <!-- With the optimising compiler, javadoc takes three times the processor time. One processor selects SerialGC. -->
+              <additionalJOptions>
+                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                <additionalJOption>-J-XX:ActiveProcessorCount=1</additionalJOption>
+              </additionalJOptions>
             </configuration>
             <executions>
               <execution>

@@ -97,6 +97,7 @@
             <configuration>
               <target>
                 <java classname="dev.regente.labs.grading.SimilarityDetector" classpathref="maven.compile.classpath" failonerror="true" fork="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <arg file="${project.build.outputDirectory}/dev/regente/labs/published.txt"/>
                   <arg file="${maven.multiModuleProjectDirectory}"/>
                   <arg value="simulator/labs/src/test/resources"/>
