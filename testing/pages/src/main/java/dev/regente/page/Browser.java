@@ -23,6 +23,7 @@ import org.openqa.selenium.JavascriptException;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -65,8 +66,18 @@ public final class Browser {
 
     private Browser(String language) {
         driver = ChromiumLauncher.start(language);
-        Runtime.getRuntime().addShutdownHook(new Thread(driver::quit, "browser-end"));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::quit, "browser-end"));
         driver.manage().timeouts().scriptTimeout(LIMIT);
+    }
+
+    /** The driver alone would kill only the script with which Debian starts the browser, and leave the browser running. */
+    private void quit() {
+        try {
+            driver.executeCdpCommand("Browser.close", Map.of());
+        } catch (WebDriverException e) {
+            // The browser has closed the connection without an answer.
+        }
+        driver.quit();
     }
 
     /**
