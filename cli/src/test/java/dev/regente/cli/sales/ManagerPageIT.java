@@ -310,6 +310,22 @@ class ManagerPageIT extends PagesFixture {
         assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
+    /** Chromium's headless shell has no back/forward cache, so the test sends the events of one. */
+    @Test
+    @Order(1)
+    void pageThatReturnsFromTheBrowsersCacheListensAgain() {
+        page.logIn(cluster.address(3));
+        page.awaitSampleTotals();
+        assertThat(browser.executeScript("""
+                        const sent = [], {postMessage} = MessagePort.prototype;
+                        MessagePort.prototype.postMessage = function (message) {
+                          sent.push(...Object.keys(message));
+                          postMessage.call(this, message);
+                        };
+                        for (const type of ['pagehide', 'pageshow']) dispatchEvent(new PageTransitionEvent(type, {persisted: true}));
+                        return sent;""")).isEqualTo(List.of("leaves", "token"));
+    }
+
     @Test
     @Order(1)
     void printHasNoButtonsAndChartHasWholeLabels() {
