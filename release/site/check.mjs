@@ -24,7 +24,7 @@ const server = spawn(fileURLToPath(new URL('../../regente', import.meta.url)), [
 });
 process.on('exit', () => server.kill());
 const [site] = String(await once(server.stdout, 'data')).match(/http\S+/);
-const browser = await chromium.launch({executablePath: execFileSync('sh', ['-c', 'command -v chromium-headless-shell'], {encoding: 'utf8'}).trim()});
+const browser = await chromium.launch({executablePath: execFileSync('sh', ['-c', 'command -v chromium-headless-shell || command -v chromium'], {encoding: 'utf8'}).trim()});
 
 const problems = [];
 async function open(options) {

@@ -52,9 +52,6 @@ public final class Browser {
             }, {capture: true, signal: watch.signal});
             window.endClick = () => { watch.abort(); return hit; };""";
 
-    /** The height in pixels that Chromium's tabs and toolbars take from a window. The headless shell draws none. */
-    private static final int TOOLBARS = 143;
-
     /**
      * The shared browsers, by language. Each language needs its own browser, because it is fixed when a browser starts.
      */
@@ -125,7 +122,7 @@ public final class Browser {
 
     /** Resizes the browser's window, including its toolbars. */
     public void resizeWindow(int width, int height) {
-        driver.manage().window().setSize(new Dimension(width, height - TOOLBARS));
+        driver.manage().window().setSize(new Dimension(width, height - ChromiumLauncher.MISSING_TOOLBARS));
         awaitLayout("innerWidth === " + width);
     }
 

@@ -2,6 +2,7 @@ package dev.regente.page;
 
 import dev.regente.support.Programs;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -12,8 +13,8 @@ import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.remote.http.ClientConfig;
 
 /**
- * Starts the headless shell of the installed Chromium. It has the engine of the whole browser, but draws no tabs and
- * toolbars, which would take more processor time than the pages do.
+ * Starts the installed Chromium in headless mode. It prefers Chromium's headless shell, which draws no tabs and toolbars
+ * and so opens a page in half the processor time. Ubuntu has no package of it.
  */
 final class ChromiumLauncher {
     /**
@@ -21,6 +22,11 @@ final class ChromiumLauncher {
      * not match the browser.
      */
     private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
+
+    private static final Optional<Path> SHELL = Programs.find("chromium-headless-shell");
+
+    /** The height in pixels that the whole browser's tabs and toolbars take from a window, if they are not drawn. */
+    static final int MISSING_TOOLBARS = SHELL.isPresent() ? 143 : 0;
 
     private ChromiumLauncher() {}
 
@@ -32,10 +38,11 @@ final class ChromiumLauncher {
     static ChromeDriver start(String language) {
         SELENIUM.setLevel(Level.SEVERE);
         ChromeOptions options = new ChromeOptions();
-        options.setBinary(requireProgram("chromium-headless-shell").toString());
+        options.setBinary(SHELL.orElseGet(() -> requireProgram("chromium")).toString());
         // The tests use self-signed certificates.
         options.setAcceptInsecureCerts(true);
         options.addArguments(
+                "--headless",
                 "--no-sandbox",
                 "--disable-gpu",
                 "--disable-quic",
@@ -58,6 +65,6 @@ final class ChromiumLauncher {
     }
 
     private static Path requireProgram(String name) {
-        return Programs.require(name, "apt-get install chromium-headless-shell chromium-driver");
+        return Programs.require(name, "apt-get install chromium chromium-driver");
     }
 }
