@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests rule R14 over real sockets and disks: members come and go while the cluster runs. */
 class MembersIT {
@@ -182,6 +184,28 @@ class MembersIT {
         running.get(4).members().remove(1, steps::add);
         running.get(4).members().remove(2, steps::add);
         assertThat(voters(running.get(3).members())).containsExactly(3, 4, 5);
+    }
+
+    /** The observer sends nothing by itself when it stores the list of the next leader. */
+    @ParameterizedTest
+    @EnumSource(Algorithm.class)
+    void idleObserverGetsItsVoteFromTheNextLeader(Algorithm algorithm) throws Exception {
+        for (int id = 1; id <= 4; id++) {
+            ElectionBuilder node = node(id, id == 4 ? joining(4) : first).algorithm(algorithm);
+            running.put(id, node.build().start());
+        }
+        awaitVoters(List.of(running.get(1), running.get(2), running.get(3)));
+        Members members = running.get(4).members();
+        members.add(4, address(4) + "/observer", steps::add);
+        awaitLeader();
+        await(() -> running.values().stream()
+                .filter(Election::isLeader)
+                .anyMatch(leader -> leader.handOff().join().done()));
+
+        members.add(4, address(4), steps::add);
+
+        assertThat(voters(members)).containsExactly(1, 2, 3, 4);
+        awaitVotes();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.net.Address;
 import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.platform.RecordStore;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -152,10 +154,14 @@ class StaleDiskIT {
                 .toList();
     }
 
-    private int earlierDisksOf(int id) throws IOException {
+    private Stream<TermRecord> readTermRecords(int id) throws IOException {
         return RecordStore.readWithoutLocking(directory.resolve("n" + id).resolve("election-term.record")).stream()
-                .mapToInt(stored ->
-                        TermRecord.fromValue(stored).conflicts().earlierDisks().size())
+                .map(TermRecord::fromValue);
+    }
+
+    private int earlierDisksOf(int id) throws IOException {
+        return readTermRecords(id)
+                .mapToInt(stored -> stored.conflicts().earlierDisks().size())
                 .max()
                 .orElse(0);
     }
@@ -332,8 +338,7 @@ class StaleDiskIT {
     }
 
     /** Both voters are restored, and make other changes than those that the observer 3 has stored. */
-    @Test
-    void observerWithAnotherHistoryGetsNoVoteAndReturnsUnderANewNumber() throws Exception {
+    private void forkHistoryWhileObserverIsStopped() throws Exception {
         start(1, peers(1, 2));
         start(2, peers(1, 2));
         awaitLeaderAmong(1, 2);
@@ -356,16 +361,45 @@ class StaleDiskIT {
         }
         awaitLeaderAmong(1, 2);
         addObservers(7, 8);
+    }
+
+    @Test
+    void observerWithAnotherHistoryGetsNoVoteBeforeItsListArrives() throws Exception {
+        forkHistoryWhileObserverIsStopped();
+        Members members = running.get(1).members();
+        long disk = readTermRecords(3).findFirst().orElseThrow().disk().identity();
+
+        try (var _ = new SilentNode(Address.parse(address(3)), disk)) {
+            assertThat(addUntil(members, 3, "must confirm|gets its vote")).contains("must confirm");
+        }
+        start(3, peers(1, 2, -3));
+        assertThat(addUntil(members, 3, "would never vote|gets its vote")).contains("would never vote");
+        assertThat(members.list()).anyMatch(each -> each.id() == 3 && each.role() == Role.OBSERVER);
+    }
+
+    /** Cancels the command at the first step that contains the pattern, and returns that step. */
+    private String addUntil(Members members, int id, String pattern) throws Exception {
+        try {
+            members.add(id, address(id), step -> {
+                if (Pattern.compile(pattern).matcher(step).find()) {
+                    throw new CancellationException(step);
+                }
+            });
+            return "done";
+        } catch (CancellationException e) {
+            return e.getMessage();
+        }
+    }
+
+    @Test
+    void observerWithAnotherHistoryGetsNoVoteAndReturnsUnderANewNumber() throws Exception {
+        forkHistoryWhileObserverIsStopped();
         start(3, peers(1, 2, -3));
         await(() -> ignoring.containsAll(List.of("1 ignores n3", "2 ignores n3")), () -> ignoring);
         Members members = running.get(1).members();
 
-        assertThatThrownBy(() -> members.add(3, address(3), step -> {
-                    if (step.contains("would never vote")) {
-                        throw new CancellationException(step);
-                    }
-                }))
-                .hasMessageContaining("remove it, and add its machine with a new number");
+        assertThat(addUntil(members, 3, "would never vote"))
+                .contains("remove it, and add its machine with a new number");
         assertThat(members.list()).anyMatch(each -> each.id() == 3 && each.role() == Role.OBSERVER);
 
         stop(3);

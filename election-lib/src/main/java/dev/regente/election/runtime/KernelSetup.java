@@ -8,6 +8,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.net.AdminRequest;
 import dev.regente.election.platform.Store;
+import dev.regente.election.protocol.ElectionMessage;
 import java.util.Map;
 import java.util.Optional;
 
@@ -64,6 +65,9 @@ public record KernelSetup<M>(
 
         /** Called when a peer has connected and sent its profile, before the kernel is told of the new connection. */
         default void onPeerConnected(NodeId peer, String profile) {}
+
+        /** Called when a message of an election has arrived, before the kernel checks and handles it. */
+        default void onElectionMessage(NodeId from, ElectionMessage message) {}
 
         /**
          * Called when the peer {@code toldBy} has refused this node's connection, because another running process with

@@ -10,6 +10,7 @@ import dev.regente.election.platform.Log;
 import dev.regente.election.platform.LogPhrases;
 import dev.regente.election.platform.NanoClock;
 import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.MemberList;
 import dev.regente.election.protocol.MemberList.Member;
 import dev.regente.election.protocol.TerminalText;
@@ -25,6 +26,7 @@ import dev.regente.election.runtime.MemberRequest.Change;
 import dev.regente.election.runtime.MemberRequest.Move;
 import dev.regente.election.runtime.MemberRequest.Remove;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +97,8 @@ public final class MemberService {
     private final MembershipPermissions rights;
     private final Host host;
     private final long barrierNanos;
+    /** The stored member list of each peer that has greeted this node as its leader on the present connection. */
+    private final Map<NodeId, MemberList.Id> confirmedLists = new HashMap<>();
     /** Why the kernel refused the last change; empty if the kernel accepted it. */
     private String refused = "";
 
@@ -134,6 +138,18 @@ public final class MemberService {
     public void onElected(long nanos) {
         if (ownRemoval != null) {
             ownRemoval = new OwnRemoval(ownRemoval.removal(), nanos);
+        }
+    }
+
+    /** Forgets what a peer has confirmed on an earlier connection, because it may have another disk now. */
+    public void onPeerConnected(NodeId peer) {
+        confirmedLists.remove(peer);
+    }
+
+    /** Records the member list of a peer that greets this node as its leader. */
+    public void onElectionMessage(NodeId from, ElectionMessage message) {
+        if (message.body() instanceof ElectionMessage.Greeting greeting && self.equals(greeting.leader())) {
+            confirmedLists.put(from, message.memberList());
         }
     }
 
@@ -249,8 +265,8 @@ public final class MemberService {
     }
 
     /**
-     * Takes the next step to add a node. It joins as an observer, and becomes a voter only once it is connected, so
-     * that an absent node does not weaken the majority.
+     * Takes the next step to add a node. It joins as an observer, and becomes a voter only once it is connected and
+     * has the leader's member list, so that a node that cannot vote does not weaken the majority.
      */
     private MemberAnswer addMember(Add add) {
         NodeId id = add.id();
@@ -295,8 +311,23 @@ public final class MemberService {
         long disk = hasDifferentDisk(id) ? loop.getPeerDirectoryId(id) : 0;
         List<Member> members = replaceMember(new Member(id, add.role(), present.priority(), add.address(), disk));
         return refuseIfDiskDiffers(add)
+                .or(() -> add.force() ? Optional.empty() : awaitConfirmation(id))
                 .or(() -> add.force() ? Optional.empty() : checkMajorityRemains(members, id))
                 .orElseGet(() -> requestChange(members, id + " gets its vote"));
+    }
+
+    /**
+     * Returns empty if the observer has confirmed that it follows this leader with the current member list, and
+     * otherwise asks it to. That the kernel does not ignore the observer proves nothing, because the two may not have
+     * compared their lists yet. An observer with another history neither adopts the list nor follows.
+     */
+    private Optional<MemberAnswer> awaitConfirmation(NodeId observer) {
+        if (kernel.memberList().id().equals(confirmedLists.get(observer))) {
+            return Optional.empty();
+        }
+        host.ask(new ElectionAsk.RequestGreeting(observer));
+        return Optional.of(new Wait(observer + " must confirm that it has stored the leader's list of members before"
+                + " it gets a vote; if this lasts, see its log"));
     }
 
     /**
