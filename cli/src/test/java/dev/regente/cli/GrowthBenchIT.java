@@ -7,10 +7,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The benchmark's table names options and outputs of other commands, so only a run shows that they still fit. */
+@EnabledIfSystemProperty(named = "regente.long", matches = "true")
 class GrowthBenchIT {
     @Test
     void everyCommandRunsAtBothSizes(@TempDir Path directory) {

@@ -32,13 +32,17 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The built program on a Windows JDK under Wine, in a clone whose path has a space and an accent. */
+/**
+ * The built program on a Windows JDK under Wine, in a clone whose path has a space and an accent. Java starts slowly
+ * there, so the sales server, the labs, the benchmark and the renewal of the archives run only with {@code -Dregente.long=true}.
+ */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WindowsIT {
@@ -195,6 +199,7 @@ class WindowsIT {
 
     @ParameterizedTest
     @CsvSource({"java, Ring.java", "python, ring.py"})
+    @EnabledIfSystemProperty(named = "regente.long", matches = "true")
     void solutionOfLabGetsAllPoints(String language, String file) throws Exception {
         run(0, ".\\regente lab new ring " + language + "-lab --lang en --language " + language);
         try (Stream<Path> files = Files.walk(clone.resolve(language + "-lab"))) {
@@ -208,6 +213,7 @@ class WindowsIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "regente.long", matches = "true")
     void backupOfRunningServerIsRestored() throws Exception {
         List<Integer> ports = FreePorts.find(2);
         String http = "127.0.0.1:" + ports.get(1);
@@ -269,6 +275,7 @@ class WindowsIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "regente.long", matches = "true")
     void benchmarkStartsItsNodes() throws Exception {
         // A busy machine may fail the trial itself.
         Command bench = windows.start(
@@ -311,6 +318,7 @@ class WindowsIT {
     /** It comes last, because the other tests would have to make their archives again. */
     @Test
     @Order(Integer.MAX_VALUE)
+    @EnabledIfSystemProperty(named = "regente.long", matches = "true")
     void newCommitDeletesTheArchivesOfClasses() throws Exception {
         run(0, ".\\regente node --help");
         Path old = Files.createFile(clone.resolve(".regente/old.jsa"));

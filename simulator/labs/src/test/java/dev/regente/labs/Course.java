@@ -42,6 +42,15 @@ final class Course {
         return LabFiles.BUNDLED;
     }
 
+    /**
+     * Returns whether the checks that grade a lab again and again include this one. Three labs take ten times as long as the
+     * others, so only {@code -Dregente.long=true} includes them.
+     */
+    static boolean isGradedRepeatedly(String lab) {
+        return Boolean.getBoolean("regente.long")
+                || !List.of("majority", "lease", "log").contains(lab);
+    }
+
     /** The solutions that differ from the reference solution in a few lines, wrong ones and right ones. */
     static List<Variant> variants(String lab) {
         return Variant.of(lab, solution(lab), text("/" + lab + "/variants.txt"));

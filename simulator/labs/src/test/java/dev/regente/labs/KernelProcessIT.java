@@ -101,7 +101,7 @@ class KernelProcessIT {
         List<String> sources = new ArrayList<>(List.of(Course.solution(name)));
         Course.variants(name).stream()
                 .filter(each -> !each.isRight())
-                .limit(2)
+                .limit(Course.isGradedRepeatedly(name) ? 2 : 0)
                 .forEach(each -> sources.add(each.source()));
         for (String source : sources) {
             CompiledSubmission program =

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>{@code simulator/labs/src/test/resources/LAB/harmless.txt} lists each harmless mutant with the reason, and the
  * build fails if any other mutant keeps all points. The first failed test of each mutant is written to
- * {@code simulator/labs/target/mutants}. Without {@code regente.long}, the lab {@code log} is left out.
+ * {@code simulator/labs/target/mutants}. The slowest labs {@linkplain Course#isGradedRepeatedly need the long run}.
  */
 @Tag("slow")
 class MutationTest {
@@ -44,9 +44,7 @@ class MutationTest {
     private static final Path HOME = Path.of(System.getProperty("regente.home", "../.."));
 
     static List<String> labs() {
-        return Course.labs().stream()
-                .filter(lab -> Boolean.getBoolean("regente.long") || !lab.equals("log")) // a search for each mutant
-                .toList();
+        return Course.labs().stream().filter(Course::isGradedRepeatedly).toList();
     }
 
     @ParameterizedTest

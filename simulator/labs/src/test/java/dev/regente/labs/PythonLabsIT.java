@@ -1,6 +1,7 @@
 package dev.regente.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.regente.labs.definition.Lab;
 import dev.regente.labs.judge.KernelFactory;
@@ -107,6 +108,7 @@ class PythonLabsIT {
             """)
     void wrongSolutionLosesWhatItsJavaTwinLoses(String name, String variant, String old, String replacement)
             throws Exception {
+        assumeTrue(Course.isGradedRepeatedly(name), "needs -Dregente.long=true");
         Lab lab = Course.lab(name);
         String java = Course.variants(name).stream()
                 .filter(each -> each.name().equals(variant))

@@ -3,6 +3,8 @@ package dev.regente.sim.playground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.files.BundledScenarios;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.Keys;
 
 /**
@@ -23,7 +25,10 @@ class NeverMisleadsIT extends PlaygroundFixture {
         load("/random-visitor.js");
     }
 
-    /** A hang ends at the browser's limit for scripts. {@code -Dregente.seed=N} presses other controls. */
+    /**
+     * A hang ends at the browser's limit for scripts. {@code -Dregente.seed=N} draws other scenarios and controls, and
+     * {@code -Dregente.long=true} opens all scenarios.
+     */
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // all scenarios take minutes, and each has the browser's limit
     void randomControlsBreakNoScenario() {
@@ -31,14 +36,17 @@ class NeverMisleadsIT extends PlaygroundFixture {
         Random seeds = new Random(Long.getLong("regente.seed", 1));
         browser.emulateViewport(700, 560); // a small picture is drawn faster
         openWithRandomVisitor();
+        List<String> names = new ArrayList<>(BundledScenarios.names());
         if (!Boolean.getBoolean("regente.long")) {
+            Collections.shuffle(names, seeds);
+            names = names.subList(0, 10);
             // its messages circle without a pause: 50,000 events, which each change computes again
             browser.executeScript(
                     "const all = playground.page.dialogs.bundled, name = 'an-orphan-token-circles-for-ever';"
                             + "all[name] = all[name].replace('latency: 1ms', 'latency: 20ms')");
         }
         SoftAssertions all = new SoftAssertions();
-        for (String name : BundledScenarios.names()) {
+        for (String name : names) {
             all.assertThat(visit(name, seeds, presses)).as(name).isEmpty();
         }
         all.assertThat(visit("", seeds, 5 * presses)).as("the first cluster").isEmpty();
@@ -170,7 +178,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"en", "pt"})
+    @MethodSource("layoutLanguages")
     void projectorShowsEveryPanelAndWholeLabels(String language) {
         browser.emulateViewport(1024, 768);
         open(page() + "?lang=" + language);
@@ -235,7 +243,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     /** In a ring and a star, whole and split, whichever node leads. Up to five nodes show all notes, but for a small star. */
     @ParameterizedTest
-    @ValueSource(strings = {"en", "pt"})
+    @MethodSource("layoutLanguages")
     void nothingOnTheStageCoversANote(String language) {
         open(page() + "?lang=" + language);
         load("/covered-notes.js");

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +38,11 @@ abstract class PlaygroundFixture {
     @AfterEach
     void forget() {
         browser.executeScript("if (location.protocol === 'file:') localStorage.clear()");
+    }
+
+    /** The languages in which layouts are measured. Portuguese has the longer texts; {@code -Dregente.long=true} adds English. */
+    static List<String> layoutLanguages() {
+        return Boolean.getBoolean("regente.long") ? List.of("en", "pt") : List.of("pt");
     }
 
     /** The file that {@code sim playground} writes, made once. */

@@ -15,13 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /**
- * Draws settings and actions, shares the run in each way that the page offers, and compares what a new tab shows with
+ * Draws settings and actions, shares the runs in each way that the page offers, and compares what a new tab shows with
  * the sender's view. {@code -Dregente.seed=N} draws others, and {@code -Dregente.long=true} more.
  */
 class SharedViewsIT extends PlaygroundFixture {
     private static final int ROUNDS = Boolean.getBoolean("regente.long") ? 10 : 1;
     private static final List<Keys> STEPS =
             List.of(Keys.SPACE, Keys.ARROW_RIGHT, Keys.ARROW_LEFT, Keys.PAGE_DOWN, Keys.PAGE_UP, Keys.HOME, Keys.END);
+
+    /** Each receiver has to load the page, so without {@code regente.long} the runs take turns with two of the four ways. */
+    private int runsShared;
 
     private final Random random = new Random(Long.getLong("regente.seed", 1));
 
@@ -93,6 +96,9 @@ class SharedViewsIT extends PlaygroundFixture {
         browser.click("[data-do=share]");
         List<?> ways = list("[...document.querySelectorAll('[data-keep]')].map(each => each.dataset.keep)");
         assertThat(ways).hasSize(4);
+        if (ROUNDS == 1) {
+            ways = runsShared++ % 2 == 0 ? ways.subList(0, 2) : ways.subList(2, 4);
+        }
         for (Object way : ways) {
             String shared = share("[data-keep=" + way + "]");
             Path file = Files.writeString(folder.resolve(way.equals("page") ? "shared.html" : "shared.txt"), shared);
