@@ -18,13 +18,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs every block of {@code docs/sales/operations.md} on test machines, after the cluster's members have changed, while the options on the
- * machines still name the old ones. With {@code -Dregente.long=true} it first runs them on the cluster as it was installed. Every node's sales
- * are counted before and after each procedure.
+ * Runs every block of {@code docs/sales/operations.md} on test machines: first on the cluster as it was installed, then after its members have
+ * changed, while the options on the machines still name the old ones. Every node's sales are counted before and after each procedure.
  * Node 1 is installed from the Debian package, the others from the archive.
  */
 class OperationsPageIT {
-    private static final boolean IS_LONG = Boolean.getBoolean("regente.long");
     private static final String MEMBERS = "Another machine, more or fewer machines";
     private static final String OPTIONS = "/etc/regente/server.options";
     private static final String UPGRADE = "An upgrade, one node at a time";
@@ -48,17 +46,13 @@ class OperationsPageIT {
             site = machines;
             try {
                 installCluster();
-                if (IS_LONG) {
-                    runProcedures(3);
-                }
+                runProcedures(3);
                 add(4);
                 remove(2, false);
                 move(3, 9);
-                if (IS_LONG) {
-                    assertThat(page.unused()).containsExactly("To uninstall, block 1");
-                    page.forgetUses();
-                }
+                assertThat(page.unused()).containsExactly("To uninstall, block 1");
 
+                page.forgetUses();
                 runProcedures(4);
                 add(5);
                 remove(3, true);
@@ -66,7 +60,7 @@ class OperationsPageIT {
                 uninstall();
                 assertThat(page.unused())
                         .as("only the first installation is not repeated")
-                        .allMatch(block -> IS_LONG && block.matches("[1-5]\\. .*"));
+                        .allMatch(block -> block.matches("[1-5]\\. .*"));
             } catch (Throwable e) {
                 site.printJournals();
                 throw e;
