@@ -22,10 +22,11 @@ final class SilentNode implements AutoCloseable {
     SilentNode(Address address, long diskIdentity) throws IOException {
         this.diskIdentity = diskIdentity;
         server.bind(new InetSocketAddress(address.host(), address.port()));
-        threads.submit(() -> {
+        // Each task ends with an exception when its socket is closed.
+        var _ = threads.submit(() -> {
             while (true) {
                 SocketChannel socket = server.accept();
-                threads.submit(() -> serve(socket));
+                var _ = threads.submit(() -> serve(socket));
             }
         });
     }

@@ -66,7 +66,7 @@ public record KernelSetup<M>(
         /** Called when a peer has connected and sent its profile, before the kernel is told of the new connection. */
         default void onPeerConnected(NodeId peer, String profile) {}
 
-        /** Called when a message of an election has arrived, before the kernel checks and handles it. */
+        /** Called when a message of an unnamed election has arrived, before the kernel checks and handles it. */
         default void onElectionMessage(NodeId from, ElectionMessage message) {}
 
         /**
