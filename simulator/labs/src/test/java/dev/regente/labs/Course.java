@@ -43,7 +43,7 @@ final class Course {
     }
 
     /**
-     * Returns whether the checks that grade a lab again and again include this one. Three labs take ten times as long as the
+     * Returns whether the checks that grade a lab again and again include this one. Three labs take much longer than the
      * others, so only {@code -Dregente.long=true} includes them.
      */
     static boolean isGradedRepeatedly(String lab) {
