@@ -1,6 +1,7 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,13 +46,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberService {
     private static final Log LOG = Log.of(MemberService.class);
-    /**
-     * How long a voter may be silent before a change that needs it is refused. The delay is needed because a new leader
-     * has not yet heard from all voters.
-     */
-    private static final long UNREACHABLE_GRACE_NANOS = 3_000_000_000L;
-    /** Requests that are less than this far apart belong to one command. */
-    private static final long COMMAND_GAP_NANOS = 2 * UNREACHABLE_GRACE_NANOS;
 
     /** The functions of the election that this service uses. They are called on the event loop. */
     public interface Host {
@@ -74,14 +67,19 @@ public final class MemberService {
         /** Returns why this node takes no part until an operator acts; empty if it does, or will by itself. */
         Optional<String> findReasonToStayOut();
 
+        /** Returns whether this node runs an attached state machine whose writes the election protects. */
+        boolean protectsWrites();
+
         /** Passes a request to the kernel, which handles it at once. */
         void ask(Ask ask);
     }
 
     /**
-     * The unreachable voters that block a change, with the times of the first and the latest request for that change.
+     * What a peer's greeting has shown.
+     *
+     * @param isCopy whether its data directory has ever been restored, moved or cloned
      */
-    private record UnreachableVoters(Set<NodeId> voters, long sinceNanos, long lastNanos) {}
+    private record Confirmation(MemberList.Id storedList, boolean isCopy) {}
 
     /**
      * A command that removes this node while it leads.
@@ -96,13 +94,12 @@ public final class MemberService {
     private final NodeLoop loop;
     private final MembershipPermissions rights;
     private final Host host;
-    private final long barrierNanos;
-    /** The stored member list of each peer that has greeted this node as its leader on the present connection. */
-    private final Map<NodeId, MemberList.Id> confirmedLists = new HashMap<>();
+    private final MajorityCheck majority;
+    /** The peers that have greeted this node as their leader on the present connection. */
+    private final Map<NodeId, Confirmation> confirmations = new HashMap<>();
     /** Why the kernel refused the last change; empty if the kernel accepted it. */
     private String refused = "";
 
-    private @Nullable UnreachableVoters unreachable;
     private @Nullable OwnRemoval ownRemoval;
     private String lastLogged = "";
 
@@ -118,7 +115,7 @@ public final class MemberService {
             MembershipPermissions rights,
             Host host,
             long barrierNanos) {
-        this.barrierNanos = barrierNanos;
+        this.majority = new MajorityCheck(self, kernel, loop, barrierNanos);
         this.self = self;
         this.kernel = kernel;
         this.loop = loop;
@@ -143,13 +140,13 @@ public final class MemberService {
 
     /** Forgets what a peer has confirmed on an earlier connection, because it may have another disk now. */
     public void onPeerConnected(NodeId peer) {
-        confirmedLists.remove(peer);
+        confirmations.remove(peer);
     }
 
-    /** Records the member list of a peer that greets this node as its leader. */
+    /** Records the confirmation of a peer that greets this node as its leader. */
     public void onElectionMessage(NodeId from, ElectionMessage message) {
         if (message.body() instanceof ElectionMessage.Greeting greeting && self.equals(greeting.leader())) {
-            confirmedLists.put(from, message.memberList());
+            confirmations.put(from, new Confirmation(message.memberList(), message.boot() >= TermRecord.Disk.LEAP));
         }
     }
 
@@ -237,13 +234,11 @@ public final class MemberService {
                             + " (another data directory is known there; see its log)";
         }
         String link = links.getOrDefault(member.id(), "unknown here");
-        boolean isSilent =
-                kernel.token() > 0 && member.votes() && link.equals(Mesh.CONNECTED) && !isVoting(member.id());
+        boolean isSilent = kernel.token() > 0
+                && member.votes()
+                && link.equals(Mesh.CONNECTED)
+                && !kernel.isAcknowledgedBy(member.id(), NanoClock.nanos());
         return isSilent ? "connected, but does not vote" : link;
-    }
-
-    private boolean isVoting(NodeId voter) {
-        return kernel.isAcknowledgedBy(voter, NanoClock.nanos());
     }
 
     // ------------------------------------------------------------------ changes
@@ -311,23 +306,31 @@ public final class MemberService {
         long disk = hasDifferentDisk(id) ? loop.getPeerDirectoryId(id) : 0;
         List<Member> members = replaceMember(new Member(id, add.role(), present.priority(), add.address(), disk));
         return refuseIfDiskDiffers(add)
-                .or(() -> add.force() ? Optional.empty() : awaitConfirmation(id))
-                .or(() -> add.force() ? Optional.empty() : checkMajorityRemains(members, id))
+                .or(() -> add.force() ? Optional.empty() : checkNewVoter(id, members))
                 .orElseGet(() -> requestChange(members, id + " gets its vote"));
     }
 
     /**
-     * Returns empty if the observer has confirmed that it follows this leader with the current member list, and
-     * otherwise asks it to. That the kernel does not ignore the observer proves nothing, because the two may not have
-     * compared their lists yet. An observer with another history neither adopts the list nor follows.
+     * Returns empty if the observer may get its vote. It must first confirm that it follows this leader with the current
+     * member list. That the kernel does not ignore the observer proves nothing, because the two may not have compared
+     * their lists yet. An observer with another history neither adopts the list nor follows.
      */
-    private Optional<MemberAnswer> awaitConfirmation(NodeId observer) {
-        if (kernel.memberList().id().equals(confirmedLists.get(observer))) {
-            return Optional.empty();
+    private Optional<MemberAnswer> checkNewVoter(NodeId observer, List<Member> next) {
+        Confirmation confirmation = confirmations.get(observer);
+        if (confirmation == null
+                || !confirmation.storedList().equals(kernel.memberList().id())) {
+            host.ask(new ElectionAsk.RequestGreeting(observer));
+            return Optional.of(new Wait(observer + " must confirm that it has stored the leader's list of members"
+                    + " before it gets a vote; if this lasts, see its log"));
         }
-        host.ask(new ElectionAsk.RequestGreeting(observer));
-        return Optional.of(new Wait(observer + " must confirm that it has stored the leader's list of members before"
-                + " it gets a vote; if this lasts, see its log"));
+        if (confirmation.isCopy()
+                && host.protectsWrites()
+                && next.stream().filter(Member::votes).count() == 2) {
+            return Optional.of(new Refused(observer + " runs on a copy of its data directory, which does not vote as"
+                    + " one of two voters, so nobody would lead: stop it, remove it, and add its machine with a new"
+                    + " number and an empty directory. " + MemberClient.CHECK_DATA));
+        }
+        return majority.check(next, observer, confirmation.isCopy());
     }
 
     /**
@@ -363,7 +366,7 @@ public final class MemberService {
         if (members.stream().noneMatch(each -> findRole(each) == Roster.Role.VOTER)) {
             return new Refused(id + " is the only node that may lead, so it cannot be removed");
         }
-        Optional<MemberAnswer> obstacle = remove.force() ? Optional.empty() : checkMajorityRemains(members, id);
+        Optional<MemberAnswer> obstacle = remove.force() ? Optional.empty() : majority.check(members, id, false);
         return obstacle.orElseGet(
                 () -> id.equals(self) ? transferLeadership(members) : requestChange(members, id + " leaves"));
     }
@@ -374,7 +377,7 @@ public final class MemberService {
      */
     private MemberAnswer transferLeadership(List<Member> remaining) {
         long now = NanoClock.nanos();
-        boolean isSameCommand = ownRemoval != null && now - ownRemoval.lastNanos() < COMMAND_GAP_NANOS;
+        boolean isSameCommand = ownRemoval != null && now - ownRemoval.lastNanos() < MajorityCheck.COMMAND_GAP_NANOS;
         LeaderRemoval removal = isSameCommand ? ownRemoval.removal() : new LeaderRemoval(now);
         ownRemoval = new OwnRemoval(removal, now);
         Map<NodeId, Long> failed = kernel.findFailedSuccessors(now);
@@ -428,51 +431,6 @@ public final class MemberService {
         return host.members().stream()
                 .map(each -> each.id().equals(changed.id()) ? changed : each)
                 .toList();
-    }
-
-    /**
-     * Checks that a majority of the voters in {@code next} is reachable, and returns empty if so. Otherwise returns a
-     * {@code Wait} answer at first, and a {@code Refused} answer once the same voters have been unreachable for the
-     * grace period. Connected voters get one lease more, because they may still honour an earlier leader's lease.
-     *
-     * @param changed the node that is being removed or made a voter; a new voter cannot have voted yet, so it is not
-     *     counted as unreachable
-     */
-    private Optional<MemberAnswer> checkMajorityRemains(List<Member> next, NodeId changed) {
-        Roster roster = new MemberList(0, 0, next).toRoster(self);
-        Map<NodeId, String> links = loop.describeLinks();
-        Set<NodeId> silent = new TreeSet<>(roster.voters());
-        silent.removeIf(each -> each.equals(self)
-                || each.equals(changed)
-                || (Mesh.CONNECTED.equals(links.get(each)) && isVoting(each)));
-        int answering = roster.voters().size() - silent.size();
-        if (answering >= roster.quorum()) {
-            unreachable = null;
-            return Optional.empty();
-        }
-        long now = NanoClock.nanos();
-        boolean lasts = unreachable != null
-                && unreachable.voters().equals(silent)
-                && now - unreachable.lastNanos() < COMMAND_GAP_NANOS;
-        unreachable = new UnreachableVoters(silent, lasts ? unreachable.sinceNanos() : now, now);
-        String who = silent + (silent.size() == 1 ? " does" : " do") + " not answer";
-        long connected = silent.stream()
-                .filter(each -> Mesh.CONNECTED.equals(links.get(each)))
-                .count();
-        long waited = now - unreachable.sinceNanos();
-        if (waited < UNREACHABLE_GRACE_NANOS) {
-            return Optional.of(new Wait(who));
-        }
-        if (answering + connected >= roster.quorum() && waited - UNREACHABLE_GRACE_NANOS < barrierNanos) {
-            return Optional.of(new Wait(who + "; waiting up to " + barrierNanos / 1_000_000
-                    + " ms more, because a connected voter may still honour an earlier leader's lease"));
-        }
-        // A repeated command waits anew, because the operator may have started the voter.
-        unreachable = null;
-        return Optional.of(new Refused(who + ": after this change only " + answering + " of the voters "
-                + roster.voters() + " would answer, and a leader needs " + roster.quorum() + ". Start or remove "
-                + silent
-                + " first; --force makes the change all the same"));
     }
 
     /** Asks the kernel to change the member list. Returns what the change is waiting for now. */
