@@ -81,7 +81,7 @@ class NewVoterIT {
         stop(1);
         restartOnCopy(4);
 
-        assertRefused(4, "n4 runs on a copy", "Start or remove [n1] first");
+        assertRefused(4, "n4 was once moved or restored", "Start or remove [n1] first");
 
         if (remedy.equals("start")) {
             start(1);
@@ -93,13 +93,32 @@ class NewVoterIT {
         awaitLeader();
     }
 
+    /** It has regained its vote before its removal, which the leader cannot tell. */
+    @Test
+    void formerVoterThatWasOnceMovedReturnsOnceAllVotersRun() throws Exception {
+        startVotersAndObserver(3);
+        add(4);
+        awaitVoteOf(4);
+        restartOnCopy(4);
+        awaitVoteOf(4);
+        members().remove(4, _ -> {});
+        stop(1);
+
+        assertRefused(4, "n4 was once moved or restored", "Start or remove [n1] first");
+
+        start(1);
+        add(4);
+        awaitVoteOf(4);
+        awaitLeader();
+    }
+
     @Test
     void movedObserverDoesNotBecomeTheSecondVoterIfWritesAreProtected() throws Exception {
         protectsWrites = true;
         startVotersAndObserver(1);
         restartOnCopy(2);
 
-        assertRefused(2, "n2 runs on a copy", "remove it, and add its machine with a new number");
+        assertRefused(2, "n2 was once moved or restored", "remove it, and add its machine with a new number");
 
         stop(2);
         members().remove(2, _ -> {});

@@ -71,9 +71,7 @@ final class MajorityCheck {
                 && now - unreachable.lastNanos() < COMMAND_GAP_NANOS;
         unreachable = new UnreachableVoters(silent, lasts ? unreachable.sinceNanos() : now, now);
         String who = silent + (silent.size() == 1 ? " does" : " do") + " not answer"
-                + (isCopy
-                        ? ", and " + changed + " runs on a copy of its data directory, so it waits for all voters"
-                        : "");
+                + (isCopy ? ", and " + changed + " was once moved or restored, so it may wait for all voters" : "");
         int disconnected = (int) silent.stream()
                 .filter(each -> !Mesh.CONNECTED.equals(links.get(each)))
                 .count();

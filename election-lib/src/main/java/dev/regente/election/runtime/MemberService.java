@@ -77,7 +77,8 @@ public final class MemberService {
     /**
      * What a peer's greeting has shown.
      *
-     * @param isCopy whether its data directory has ever been restored, moved or cloned
+     * @param isCopy whether its data directory has ever been restored or moved. The boot number does not show whether
+     *     it has regained its vote since, so the leader assumes that it has not
      */
     private record Confirmation(MemberList.Id storedList, boolean isCopy) {}
 
@@ -326,8 +327,8 @@ public final class MemberService {
         if (confirmation.isCopy()
                 && host.protectsWrites()
                 && next.stream().filter(Member::votes).count() == 2) {
-            return Optional.of(new Refused(observer + " runs on a copy of its data directory, which does not vote as"
-                    + " one of two voters, so nobody would lead: stop it, remove it, and add its machine with a new"
+            return Optional.of(new Refused(observer + " was once moved or restored, so it may be unable to vote as"
+                    + " one of two voters, and then nobody would lead: stop it, remove it, and add its machine with a new"
                     + " number and an empty directory. " + MemberClient.CHECK_DATA));
         }
         return majority.check(next, observer, confirmation.isCopy());
