@@ -225,7 +225,7 @@ class Stage {
 
   showNodes() {
     const {nodes} = this.picture;
-    if (nodes.length !== this.buttons.size || nodes.some(node => !this.buttons.has(node.id))) this.makeButtons();
+    if (String(nodes.map(node => node.id)) !== String([...this.buttons.keys()])) this.makeButtons();
     nodes.forEach((node, place) => {
       const button = this.buttons.get(node.id);
       const up = node.up !== false;
