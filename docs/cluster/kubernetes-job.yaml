@@ -30,7 +30,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: sweep
-          image: regente:0.15.0-SNAPSHOT
+          image: regente:0.15.0
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -89,7 +89,7 @@ spec:
     seccompProfile: { type: RuntimeDefault }
   containers:
     - name: results
-      image: regente:0.15.0-SNAPSHOT
+      image: regente:0.15.0
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true

@@ -86,7 +86,7 @@ items:
                       app: sales
           containers:
             - name: sales
-              image: regente:0.15.0-SNAPSHOT
+              image: regente:0.15.0
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true

@@ -18,7 +18,7 @@
 
   <properties>
     <java.version>25</java.version>
-    <regente.version>0.15.0-SNAPSHOT</regente.version>
+    <regente.version>0.15.0</regente.version>
   </properties>
 
   <dependencies>
