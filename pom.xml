@@ -6,7 +6,7 @@
 
   <groupId>dev.regente</groupId>
   <artifactId>regente</artifactId>
-  <version>0.15.0</version>
+  <version>0.16.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Regente</name>
   <description>Leader election, its simulator, and servers that embed it</description>

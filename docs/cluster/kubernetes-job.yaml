@@ -30,7 +30,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: sweep
-          image: regente:0.15.0
+          image: regente:0.16.0-SNAPSHOT
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -89,7 +89,7 @@ spec:
     seccompProfile: { type: RuntimeDefault }
   containers:
     - name: results
-      image: regente:0.15.0
+      image: regente:0.16.0-SNAPSHOT
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true

@@ -86,7 +86,7 @@ items:
                       app: sales
           containers:
             - name: sales
-              image: regente:0.15.0
+              image: regente:0.16.0-SNAPSHOT
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true

@@ -11,7 +11,7 @@
     <dependency>
       <groupId>dev.regente</groupId>
       <artifactId>election-lib</artifactId>
-      <version>0.15.0</version>
+      <version>0.16.0-SNAPSHOT</version>
     </dependency>
     <!-- prints the library's log: warnings, and why a node is refused; or use the logger of your server -->
     <dependency>

@@ -1,8 +1,8 @@
-# The image of every command: docker build -t regente:0.15.0 release/archives, after mvn -DskipTests package.
+# The image of every command: docker build -t regente:0.16.0-SNAPSHOT release/archives, after mvn -DskipTests package.
 FROM eclipse-temurin:25-jre
 RUN useradd --system --uid 10001 --create-home regente \
     && install -d -o regente -m 700 /var/lib/regente
-ADD target/regente-0.15.0.tar.gz /opt/
+ADD target/regente-0.16.0-SNAPSHOT.tar.gz /opt/
 RUN mv /opt/regente-* /opt/regente
 USER regente
 # Makes the class data archives that halve each later start.

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.regente</groupId>
     <artifactId>regente</artifactId>
-    <version>0.15.0</version>
+    <version>0.16.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 

@@ -7,7 +7,7 @@
 
   <groupId>dev.regente</groupId>
   <artifactId>regente-bom</artifactId>
-  <version>0.15.0</version>
+  <version>0.16.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Regente versions</name>
   <description>Versions of the library and its add-ons that belong together</description>

@@ -18,7 +18,7 @@
 
   <properties>
     <java.version>25</java.version>
-    <regente.version>0.15.0</regente.version>
+    <regente.version>0.16.0-SNAPSHOT</regente.version>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
 
   <groupId>dev.regente</groupId>
   <artifactId>spring-boot-oldest-tests</artifactId>
-  <version>0.15.0</version>
+  <version>0.16.0-SNAPSHOT</version>
   <name>Regente on the oldest Spring Boot</name>
   <description>Only tests; it is not published</description>
 
