@@ -18,17 +18,24 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
 import dev.regente.election.runtime.StoppedNode;
+import dev.regente.election.schedule.Schedule;
+import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -204,7 +211,7 @@ class ReleasedDataIT {
 
     @AfterEach
     void stopAll() throws Exception {
-        for (AutoCloseable node : started) {
+        for (AutoCloseable node : started.reversed()) {
             node.close();
         }
     }
@@ -235,7 +242,10 @@ class ReleasedDataIT {
         "0.13, restored, 1",
         "0.14, three, 1",
         "0.14, named, 1",
-        "0.14, restored, 1"
+        "0.14, restored, 1",
+        "0.15, three, 1",
+        "0.15, named, 1",
+        "0.15, restored, 1"
     })
     void storedVotersAreRead(String release, String story, long lastToken) throws Exception {
         unpack(release);
@@ -278,7 +288,7 @@ class ReleasedDataIT {
 
     /** Three voters were stopped, and node 1 was forced to go on alone. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14", "0.15"})
     void forcedDirectoryLeadsAlone(String release) throws Exception {
         unpack(release);
         Election forced = startOrders("forced", 1, LoopbackPorts.peers(3));
@@ -329,22 +339,74 @@ class ReleasedDataIT {
     /** A dump of H2 after the third leader was killed. The guard has seen token 5. */
     @Test
     void tablesAreRead() throws Exception {
-        unpack("0.3");
-        JdbcDataSource database = new JdbcDataSource();
-        database.setURL("jdbc:h2:mem:released-tables");
+        JdbcDataSource database = restoreTables("0.3");
         try (Connection open = database.getConnection();
-                BufferedReader dump = Files.newBufferedReader(dir.resolve("tables.sql"));
                 Election election = Election.builder("orders")
                         .register(JdbcRegister.of(database))
                         .bind("127.0.0.1:0")
                         .onElected(lead -> output.add("token " + lead.token()))
                         .build()) {
-            RunScript.execute(open, dump);
             election.start();
             assertThat(next()).isEqualTo("token 4");
             assertThat(JdbcGuard.of("orders").highest(open)).isEqualTo(5);
             assertReleasedSlots(SlotStore.inDatabase(database));
         }
+    }
+
+    /** A dump of H2 after the leader was killed, early in a lease of ten minutes. */
+    @Test
+    void instanceNameIsRead() throws Exception {
+        Election election = Election.builder("orders")
+                .register(JdbcRegister.of(restoreTables("0.15")).withoutPort())
+                .lease(Duration.ofMinutes(10))
+                .build()
+                .start();
+        started.add(election);
+
+        await(() -> election.explain().toSentence().contains("node 1 [pedidos-ação]"), election::explain);
+    }
+
+    private record Noon(ZoneId zone) implements Schedule {
+        @Override
+        public Instant next(Instant after) {
+            ZonedDateTime today = after.atZone(zone).with(LocalTime.NOON);
+            return (today.toInstant().isAfter(after) ? today : today.plusDays(1)).toInstant();
+        }
+
+        @Override
+        public Schedule inDefaultZone(ZoneId other) {
+            return new Noon(other);
+        }
+    }
+
+    /** The cluster "orders" has first scheduled the job on an instance in Kathmandu. */
+    @Test
+    void jobKeepsItsTimeZone() throws Exception {
+        SlotStore slots = SlotStore.inDatabase(restoreTables("0.15"));
+        ScheduledJob job = ScheduledJob.of("daily", new Noon(ZoneId.systemDefault()), slots, (_, _) -> {});
+        Election leader = startOrders("new", 1, LoopbackPorts.peers(1));
+        await(leader::isLeader, leader::explain);
+
+        job.runDue(leader);
+
+        assertThat(job.nextSlot()
+                        .orElseThrow()
+                        .atZone(ZoneId.of("Asia/Kathmandu"))
+                        .toLocalTime())
+                .isEqualTo(LocalTime.NOON);
+    }
+
+    /** Returns a database in memory with the dump of a release. */
+    private JdbcDataSource restoreTables(String release) throws Exception {
+        unpack(release);
+        JdbcDataSource database = new JdbcDataSource();
+        database.setURL("jdbc:h2:mem:" + UUID.randomUUID());
+        Connection open = database.getConnection();
+        started.add(open);
+        try (BufferedReader dump = Files.newBufferedReader(dir.resolve("tables.sql"))) {
+            RunScript.execute(open, dump);
+        }
+        return database;
     }
 
     private static void assertReleasedSlots(SlotStore slots) throws Exception {

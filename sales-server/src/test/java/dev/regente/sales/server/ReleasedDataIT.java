@@ -183,7 +183,7 @@ class ReleasedDataIT {
 
     /** One node of three had recorded 10 sales beside the 9 samples, was killed, and was forced to go on alone. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14", "0.15"})
     void forcedNodeServesAlone(String release) throws Exception {
         unpack(release);
         try (SalesNode node = start("forced", 1, FreePorts.peers(3))) {
@@ -194,7 +194,7 @@ class ReleasedDataIT {
 
     /** Three nodes were restored with 19 sales. Nodes 2 and 3 have recorded 5 more, and node 1 has never run. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14", "0.15"})
     void restoredClusterContinuesAndTakesItsLateNode(String release) throws Exception {
         unpack(release);
         try (TestCluster cluster = new TestCluster(
@@ -212,12 +212,33 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14"})
+    @ValueSource(strings = {"0.8", "0.9", "0.10", "0.11", "0.12", "0.13", "0.14", "0.15"})
     void backupIsRestoredWithItsSales(String release) throws Exception {
         unpack(release);
         String[] restore = {"restore", "--from", dir + "/backup.db", "--data", dir + "/new", "--id", "1"};
         assertThat(new CommandLine(new ServerCommand()).execute(restore)).isZero();
         assertThat(DatabaseCopier.countSales(dir.resolve("new/sales.db"))).isEqualTo(19);
+    }
+
+    /** Release 0.15 keeps the shop's zone in its database, and in a file that outlasts the database. */
+    @ParameterizedTest
+    @CsvSource({
+        "0.14, false, America/Sao_Paulo",
+        "0.15, false, Asia/Kathmandu",
+        "0.15, true, Asia/Kathmandu",
+    })
+    void shopKeepsItsTimeZone(String release, boolean losesDatabase, String zone) throws Exception {
+        unpack(release);
+        if (losesDatabase) {
+            for (String file : List.of("sales.db", "sales.db-wal", "sales.db-shm")) {
+                Files.deleteIfExists(dir.resolve("forced").resolve(file));
+            }
+        } else {
+            Files.deleteIfExists(dir.resolve("forced/zone"));
+        }
+        try (SalesNode node = start("forced", 1, FreePorts.peers(3))) {
+            assertThat(node.database().read(SalesView::findZone)).contains(zone);
+        }
     }
 
     @Test

@@ -45,7 +45,9 @@ class ReleasedFilesTest {
                 "0.5/textbook-tie.run",
                 "0.6/bully-5.run",
                 "0.6/ring-5.run",
-                "0.14/failover.run"
+                "0.14/failover.run",
+                "0.15/failover.run",
+                "0.15/database.run"
             })
     void recordedRunIsReadCompletely(String name) throws IOException {
         RunFile read = RunFile.parse(text(name));

@@ -25,7 +25,9 @@ class ReleasedRunsTest {
                 "0.14/removed-keys",
                 "0.14/pre-vote",
                 "0.14/default-lease",
-                "0.14/bundled-scenario"
+                "0.14/bundled-scenario",
+                "0.15/pre-vote",
+                "0.15/bundled-scenario"
             })
     void counterexampleReplays(String name) throws Exception {
         CounterexampleFile recorded = CounterexampleFile.load(
