@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The settings that an {@link ElectionBuilder} has collected, with their defaults. Turns them into an {@link ElectionConfig}. */
@@ -41,7 +40,7 @@ final class ConfigDraft {
     @Nullable
     Duration lease;
 
-    OptionalLong driftPpm = OptionalLong.empty();
+    long driftPpm = Times.USUAL.driftPpm();
     Duration clockTolerance = ElectionConfig.DEFAULT_CLOCK_TOLERANCE;
 
     @Nullable

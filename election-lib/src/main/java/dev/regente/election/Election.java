@@ -139,7 +139,7 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     /**
      * Returns the {@linkplain ElectionBuilder#instanceName names} of this node and of the others that it knows, some of
-     * which may have stopped. Nodes of release 0.14 have none. Does not block.
+     * which may have stopped. Does not block.
      */
     public Map<NodeId, String> instanceNames() {
         ElectionDriver driver = local.last;

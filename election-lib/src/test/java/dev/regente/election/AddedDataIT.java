@@ -6,93 +6,61 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.fencing.FileGuard;
 import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.net.LoopbackPorts;
-import dev.regente.support.ReleasedLibraries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the upgrade step for nodes of 0.14 that store nothing, as the starter's did without {@code regente.data}. */
+/** Follows the advice for nodes that have stored nothing, and now get directories. */
 class AddedDataIT {
     private static final long OLD_TOKENS = 1000;
 
-    private final List<AutoCloseable> running = new ArrayList<>();
+    private final List<Election> running = new ArrayList<>();
 
-    /** A node for another class loader. Returns its token while it leads, after it has asked for a large one; else 0. */
-    public static final class VolatileNode implements LongSupplier, AutoCloseable {
-        private final Election election;
+    @AfterEach
+    void stopAll() {
+        running.forEach(Election::close);
+        running.clear();
+    }
 
-        public VolatileNode(int id, String peers) throws ElectionStartException {
-            election = Election.builder("application")
-                    .node(id)
-                    .peers(peers)
-                    .volatileData()
-                    .build()
-                    .start();
-        }
-
-        @Override
-        public long getAsLong() {
-            long token = election.lead().map(Lead::token).orElse(0L);
-            if (token > 0 && token <= OLD_TOKENS) {
-                election.control().request(new ElectionRequest.TermFloor(OLD_TOKENS));
-            }
-            return token;
-        }
-
-        @Override
-        public void close() {
-            election.close();
+    private void startAll(String peers, BiFunction<ElectionBuilder, Integer, ElectionBuilder> storage)
+            throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            ElectionBuilder builder = Election.builder("application").node(id).peers(peers);
+            Election node = storage.apply(builder, id).build();
+            running.add(node);
+            node.start();
         }
     }
 
-    @AfterEach
-    void stopAll() throws Exception {
-        for (AutoCloseable node : running) {
-            node.close();
-        }
-        running.clear();
+    /** Raises the term until a leader writes to the guard with a token above {@code floor}. */
+    private void writeAbove(long floor, FileGuard guard) throws Exception {
+        await(() -> {
+            running.stream()
+                    .filter(node -> node.isLeader() && node.leadership().term() <= floor)
+                    .forEach(leader -> leader.control().request(new ElectionRequest.TermFloor(floor)));
+            return running.stream()
+                    .flatMap(node -> node.lead().stream())
+                    .anyMatch(lead -> lead.token() > floor && guard.call(lead.token(), () -> true));
+        });
     }
 
     @Test
     void newDirectoriesAndARaisedTermContinueTheTokens(@TempDir Path directory) throws Exception {
         String peers = LoopbackPorts.peers(3);
         FileGuard guard = FileGuard.open(directory.resolve("guard"));
-        Class<?> released = ReleasedLibraries.OF_CHECKOUT.load("0.14.0", VolatileNode.class);
-        for (int id = 1; id <= 3; id++) {
-            running.add((AutoCloseable)
-                    released.getConstructor(int.class, String.class).newInstance(id, peers));
-        }
-        await(() -> running.stream()
-                .mapToLong(node -> ((LongSupplier) node).getAsLong())
-                .anyMatch(token -> token > OLD_TOKENS && guard.call(token, () -> true)));
-        long highest = guard.highest();
+        startAll(peers, (builder, _) -> builder.volatileData());
+        writeAbove(OLD_TOKENS, guard);
 
         stopAll();
-        List<Election> nodes = new ArrayList<>();
-        for (int id = 1; id <= 3; id++) {
-            Election node = Election.builder("application")
-                    .node(id)
-                    .peers(peers)
-                    .data(directory.resolve("n" + id))
-                    .build();
-            running.add(node);
-            nodes.add(node.start());
-        }
-        long first = nodes.get(0).awaitLeader(Duration.ofMinutes(5)).term();
+        startAll(peers, (builder, id) -> builder.data(directory.resolve("n" + id)));
+        long first = running.getFirst().awaitLeader(Duration.ofMinutes(5)).term();
         assertThatThrownBy(() -> guard.call(first, () -> true)).isInstanceOf(StaleTokenException.class);
 
-        await(() -> {
-            nodes.stream()
-                    .filter(node -> node.isLeader() && node.leadership().term() <= highest)
-                    .forEach(leader -> leader.control().request(new ElectionRequest.TermFloor(highest)));
-            return nodes.stream()
-                    .flatMap(node -> node.lead().stream())
-                    .anyMatch(lead -> lead.token() > highest && guard.call(lead.token(), () -> true));
-        });
+        writeAbove(guard.highest(), guard);
     }
 }

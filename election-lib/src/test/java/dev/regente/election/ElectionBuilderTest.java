@@ -176,17 +176,6 @@ class ElectionBuilderTest {
                 .hasMillis(leaseMillis);
     }
 
-    /** An instance of release 0.14 refuses a candidate that states another bound than its own. */
-    @Test
-    void candidateOfALeaseStoreStatesTheDriftBoundThatThePreviousReleaseExpects() {
-        assertThat(new NetworkSettings(withDatabase().build().config()).collectSharedSettings())
-                .containsEntry("clock drift", "10000 ppm");
-        assertThat(new NetworkSettings(
-                                withDatabase().maxClockDriftPpm(100_000).build().config())
-                        .collectSharedSettings())
-                .containsEntry("clock drift", "100000 ppm");
-    }
-
     private static ElectionBuilder withDatabase() {
         return Election.builder("orders").register(JdbcRegister.of(Mockito.mock(DataSource.class)));
     }

@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
-/** A candidate of a database that uses only the API of the previous release. It supplies its explanation. */
+/** A candidate of a database that uses only the API of the previous release. It supplies its explanation and the names that it knows. */
 public final class ReleasedCandidate implements AutoCloseable, Supplier<String> {
     private final Election election;
 
     public ReleasedCandidate(DataSource database) throws ElectionStartException {
         election = Election.builder("orders")
                 .register(JdbcRegister.of(database).neverCreateTables())
+                .instanceName("orders-1")
                 .bind("127.0.0.1:0")
                 .lease(Duration.ofMinutes(10))
                 .build()
@@ -19,7 +20,7 @@ public final class ReleasedCandidate implements AutoCloseable, Supplier<String> 
 
     @Override
     public String get() {
-        return election.explain() + " " + election.services();
+        return election.explain() + " " + election.instanceNames();
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.regente.election;
 
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.regente.election.kernel.NodeId;
@@ -12,6 +11,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class ReleasedNamesIT {
     }
 
     @Test
-    void instanceOfThePreviousReleaseIsShownByItsNumber() throws Exception {
+    void bothReleasesKnowTheNamesAndTransferTheLeadershipByThem() throws Exception {
         Class<?> previous = ReleasedLibraries.OF_CHECKOUT.loadPrevious(ReleasedCandidate.class);
         assertThat(previous).isNotEqualTo(ReleasedCandidate.class);
         try (Postgres server = Postgres.start()) {
@@ -62,19 +62,22 @@ class ReleasedNamesIT {
                 await(() -> explanation.get().toString().startsWith("leads"), explanation);
                 try (Election connected = start(store, "orders-2");
                         Election portless = start(store.withoutPort(), "orders-3")) {
-                    Map<NodeId, String> names = Map.of(NodeId.of(2), "orders-2", NodeId.of(3), "orders-3");
+                    Map<NodeId, String> names = new TreeMap<>(
+                            Map.of(NodeId.of(1), "orders-1", NodeId.of(2), "orders-2", NodeId.of(3), "orders-3"));
                     await(() -> connected.instanceNames().equals(names)
                             && portless.instanceNames().equals(names));
+                    await(() -> explanation.get().toString().endsWith(names.toString()), explanation);
                     await(() -> explanation.get().toString().contains("n2=connected"), explanation);
 
-                    assertThat(explanation.get().toString()).startsWith("leads").endsWith("{}");
-                    await(() -> portless.explain().toSentence().startsWith("This node follows node 1 (term"));
+                    await(() -> portless.explain().toSentence().startsWith("This node follows node 1 [orders-1]"));
                     assertThat(connected.members().list())
                             .extracting(Members.Member::id, Members.Member::name)
-                            .containsExactly(tuple(1, ""), tuple(2, "orders-2"), tuple(3, "orders-3"));
-                    assertThatThrownBy(() -> connected.members().transfer("orders-2"))
-                            .isInstanceOf(Members.RefusedException.class)
-                            .hasMessageContaining("does not support");
+                            .containsExactly(tuple(1, "orders-1"), tuple(2, "orders-2"), tuple(3, "orders-3"));
+
+                    connected.members().transfer("orders-2");
+                    await(connected::isLeader);
+                    connected.members().transfer("orders-1");
+                    await(() -> explanation.get().toString().startsWith("leads"), explanation);
                 }
             }
         }

@@ -82,7 +82,7 @@ class RollingUpgradeIT {
         RealCluster.await("node " + id + " is back and has what the coordinator has", () -> caughtUp(cluster, id));
     }
 
-    /** A coordinator of 0.14 accepts the first payment only if every voter has said that it can read one. */
+    /** A payment needs a later layout of log entries than a plain sale, and both releases must read it. */
     private static void recordPayment(RealCluster cluster) throws Exception {
         SalesClient ana = cluster.client();
         ana.login(ANA, "demo");

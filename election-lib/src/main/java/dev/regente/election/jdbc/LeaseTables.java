@@ -31,7 +31,7 @@ public final class LeaseTables implements LeaseStore.Session {
     private final String cluster;
     /**
      * The cluster name of further rows in the table of candidates, which have the instance names in the column {@code
-     * address}. So names need no change of the tables, and release 0.14 never reads them.
+     * address}. So names need no change of the tables.
      */
     private final String namesKey;
 

@@ -99,7 +99,7 @@ public final class InstanceNames {
         return text.isEmpty() ? profile : profile + PROFILE_WORD + encode(text);
     }
 
-    /** Returns the name in a profile. Release 0.14 states none. */
+    /** Returns the name in a profile; empty if it has none. */
     public static String findInProfile(String profile) {
         Matcher word = IN_PROFILE.matcher(profile);
         return word.find() ? decode(word.group(1)) : "";

@@ -69,7 +69,7 @@ final class SharedZoneSchedule implements Schedule {
         return true;
     }
 
-    /** Releases up to 0.14 stored no zone. A follower must not move the slots of a job that such a leader runs. */
+    /** A leader whose schedule names its zone stores none. A follower must not move the slots of that leader's job. */
     private boolean agreesWithLastLeader() throws IOException, SQLException {
         return !(rows.read(RowKey.SCHEDULE) instanceof ScheduleVersion stored)
                 || stored.fingerprint() == computeFingerprint(given);

@@ -80,8 +80,8 @@ class SharedZoneTest {
 
     @Test
     void followerStoresItsZoneOnlyIfItAgreesWithALeaderThatStoresNone() {
-        Schedule released = Schedule.every(Duration.ofDays(1), Duration.ofHours(12));
-        nodes.deploy(1, released);
+        Schedule withoutZone = Schedule.every(Duration.ofDays(1), Duration.ofHours(12));
+        nodes.deploy(1, withoutZone);
         leadAndPollHourly(1, 0, 13 * HOUR);
         deploy(2, 12, "America/Sao_Paulo");
         deploy(3, 12, "UTC");

@@ -67,10 +67,10 @@ public final class SalesFile {
     public static final String IDS_USED = "file-ids-used";
 
     /** The error code for a file whose title or heading says that its amounts are not in the shop's currency. */
-    public static final String OTHER_CURRENCY = "file-currency";
+    private static final String OTHER_CURRENCY = "file-currency";
 
     /** The error code for a file whose sales are recorded for another store, or with other dates. */
-    public static final String RECORDED_ELSEWHERE = "file-recorded-elsewhere";
+    static final String RECORDED_ELSEWHERE = "file-recorded-elsewhere";
 
     /**
      * The error code for a file with unanswered {@link ImportQuestion}s. The user can resolve it with

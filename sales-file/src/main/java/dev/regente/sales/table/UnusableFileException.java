@@ -22,7 +22,7 @@ public final class UnusableFileException extends IOException {
     static final String QUOTED_LINES = "file-quoted-lines";
 
     /** The error code if the user must name the encoding of a text. The error has the question. */
-    public static final String NO_ENCODING = "file-encoding";
+    static final String NO_ENCODING = "file-encoding";
 
     /** The message key if the text is not valid in the encoding that it or the user has named. */
     static final String WRONG_ENCODING = "file-encoding-wrong";

@@ -218,7 +218,6 @@ public final class SalesDatabase implements SalesDataReader {
                             + "); if a newer release wrote it, upgrade this node",
                     e);
         }
-        state.storeFormatVersion(CommandCodec.requiredLayout(command));
         return Optional.of(machine.apply(entry.index(), command));
     }
 

@@ -6,7 +6,6 @@ import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.observe.QueuedLog;
-import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.SalesMachine;
@@ -226,9 +225,7 @@ public final class SharedDatabase implements SalesDataReader {
         List<Decision> decisions = new ArrayList<>();
         for (Value.Bytes payload : payloads) {
             index++;
-            Command command = CommandCodec.decode(payload);
-            state.storeFormatVersion(CommandCodec.requiredLayout(command));
-            decisions.add(machine.apply(index, command));
+            decisions.add(machine.apply(index, CommandCodec.decode(payload)));
         }
         state.flushTotals();
         statements.executeUpdate("UPDATE meta SET value = ? WHERE name = 'applied'", Long.toString(index));

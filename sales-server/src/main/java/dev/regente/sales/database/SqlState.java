@@ -2,7 +2,6 @@ package dev.regente.sales.database;
 
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.domain.Chain;
-import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.domain.SalesState;
@@ -41,12 +40,6 @@ final class SqlState extends SalesView implements SalesState {
 
     private final Map<String, Store> stores = new HashMap<>();
     private boolean loginsChanged;
-    /**
-     * The highest format version ("layout") of log entries that this object has written to the table {@code meta} since
-     * it was created, or since the last rollback. The initial value is version 1, which is the default and is never
-     * written.
-     */
-    private long storedLayout = CommandCodec.VERSION;
 
     SqlState(StatementRunner statements) {
         super(statements);
@@ -269,21 +262,6 @@ final class SqlState extends SalesView implements SalesState {
                 keep.map(SalesView::toHex).orElse(""));
     }
 
-    /**
-     * Records the format version of an applied log entry in the table {@code meta}, if it is higher than {@code
-     * storedLayout}. A server of 0.14 reads it, and without it can refuse
-     * requests while another server is down.
-     */
-    void storeFormatVersion(long layout) {
-        if (layout > storedLayout) {
-            statements.executeUpdate(
-                    "INSERT INTO meta (name, value) VALUES ('layout', ?) ON CONFLICT (name)"
-                            + " DO UPDATE SET value = excluded.value",
-                    Long.toString(layout));
-            storedLayout = layout;
-        }
-    }
-
     /** Writes the running totals. Call it before each commit. */
     void flushTotals() {
         totals.flush(statements);
@@ -295,7 +273,6 @@ final class SqlState extends SalesView implements SalesState {
         users.clear();
         stores.clear();
         loginsChanged = false;
-        storedLayout = CommandCodec.VERSION;
     }
 
     /** Returns whether accounts or sessions changed since the last call, and resets that flag. */

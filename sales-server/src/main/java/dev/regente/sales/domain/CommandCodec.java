@@ -33,7 +33,7 @@ public final class CommandCodec {
     }
 
     /** Returns the oldest layout in which this command can be encoded. */
-    public static long requiredLayout(Command command) {
+    static long requiredLayout(Command command) {
         if (command instanceof Command.CloseAccount) {
             return CLOSED_ACCOUNTS;
         }

@@ -11,8 +11,8 @@ public sealed interface PeerMessage {
     /**
      * Announces the sender's HTTP address and status.
      *
-     * @param layout the newest format version of log entries that the sender can read. A coordinator of 0.14 refuses
-     *     some requests until every voter has sent it.
+     * @param layout the newest format version of log entries that the sender can read. A node of 0.15 cannot decode
+     *     the message without it.
      * @param process a random id that changes when the sender restarts
      * @param state why the sender cannot become the leader, as text for log messages; empty if it can
      */

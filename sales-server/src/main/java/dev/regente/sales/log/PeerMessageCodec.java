@@ -37,7 +37,7 @@ public final class PeerMessageCodec implements MessageCodec<PeerMessage> {
                     .with("total", piece.total())
                     .with("bytes", piece.bytes());
         } else if (message instanceof PeerMessage.SnapshotRefused refused) {
-            // A node of 0.14 reads this as a late part of another snapshot, and ignores it.
+            // A node of 0.15 knows a refusal only in this form: as a part with the field "missing".
             rec = Value.rec("piece")
                     .with("index", -1L)
                     .with("offset", 1L)

@@ -47,8 +47,7 @@ export function questions(doubts, disabled, onAnswer) {
     const name = ({ text }) => (kind === 'date' ? day(text) : kind === 'order' ? say('import.doubt.' + text) : text || say('import.no-value'));
     const buttons = (choice) => choice.answers.map((answer) => make('button', { type: 'button', class: 'small', disabled, 'data-answer': answer,
       'aria-label': `${name(choice)}: ${verb(answer)}`, onclick: () => onAnswer(answer) }, verb(answer)));
-    // only a coordinator of 0.14 asks about a currency without a column, and offers to accept it
-    return table('import-doubt-' + index, say('import.doubt.' + (kind === 'currency' && column === '' ? 'stated-currency' : kind), column), choices, name, buttons);
+    return table('import-doubt-' + index, say('import.doubt.' + kind, column), choices, name, buttons);
   });
 }
 

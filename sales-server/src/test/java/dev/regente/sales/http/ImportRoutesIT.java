@@ -203,12 +203,12 @@ class ImportRoutesIT {
     }
 
     @Test
-    void eveningThatResemblesTheNextDayIsRecordedWhateverAnOldPageSends() {
+    void eveningThatResemblesTheNextDayIsRecorded() {
         String headings = "store,Created (UTC),Amount/";
         String evening = headings + "martins-2,2025-11-14 00:20,20.00/martins-2,2025-11-14 00:50,35.00/";
         record(preview(seller, "", headings + "martins-2,2025-11-14 15:00,20.00/"), seller);
 
-        for (String answer : List.of("", "&otherDays=new", "&otherDays=recorded")) {
+        for (String answer : List.of("", "&otherDays=new")) {
             assertThat(preview(seller, answer, evening).path("batches").findValuesAsText("amount"))
                     .containsExactly("20.00", "35.00");
         }
@@ -239,8 +239,6 @@ class ImportRoutesIT {
                         .at("/unusable/reason")
                         .asText())
                 .isEqualTo("file-recorded-elsewhere");
-        assertThat(postAsOldPage("&store=martins-2", file).json().path("detail").asText())
-                .contains("reload this page");
 
         server.post(change + "/void", manager, "{\"reason\":\"x\"}");
         JsonNode right = preview(seller, "&store=martins-2", file);
@@ -283,14 +281,13 @@ class ImportRoutesIT {
     }
 
     @Test
-    void oldPageGetsNoQuestionThatItCannotShow() {
+    void previewAsksForTheEncodingAndTheDate() {
         byte[] text = "loja;data;valor;produto\nmartins-1;2025-09-01;5,00;Pão\n".getBytes(StandardCharsets.ISO_8859_1);
 
-        assertThat(preview(seller, "&deviceZone=UTC&otherDays=new", text)
+        assertThat(preview(seller, "&deviceZone=UTC", text)
                         .at("/doubts/0/choices/0/text")
                         .asText())
                 .isEqualTo("Pão");
-        assertThat(preview(seller, "&deviceZone=UTC", text).path("doubts")).isEmpty();
         assertThat(preview(seller, "&deviceZone=UTC&encoding=windows-1252", text)
                         .at("/batches/0/sales/0/product")
                         .asText())
@@ -299,11 +296,6 @@ class ImportRoutesIT {
                         .at("/doubts/0/kind")
                         .asText())
                 .isEqualTo("date");
-        assertThat(postAsOldPage("", "loja;valor/martins-1;5,00").status()).isEqualTo(409);
-    }
-
-    private static HttpFixture.Answer postAsOldPage(String parameters, String file) {
-        return server.post(PREVIEW + "&deviceZone=UTC" + parameters, seller, file.replace('/', '\n'));
     }
 
     @Test

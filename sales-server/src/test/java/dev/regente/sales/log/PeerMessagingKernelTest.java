@@ -115,7 +115,7 @@ class PeerMessagingKernelTest {
                 .containsExactly(ADDRESS.replace("state=", "state=its disk is full"));
     }
 
-    /** A coordinator of 0.14 refuses some requests until each voter has sent this field. */
+    /** A node of 0.15 cannot decode an address without this field. */
     @Test
     void addressNamesTheLayout() {
         byte[] sent = new PeerMessageCodec().encode(new PeerMessage.Address("http://h:1", 3, 5, ""));

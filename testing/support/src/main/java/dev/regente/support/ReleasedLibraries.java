@@ -62,7 +62,7 @@ public final class ReleasedLibraries {
         return chosen.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(chosen);
     }
 
-    /** Returns the last release, such as {@code 0.14.0}: the only one whose nodes may run beside those of this build. */
+    /** Returns the last release, such as {@code 0.15.0}: the only one whose nodes may run beside those of this build. */
     public String findPreviousVersion() throws IOException {
         List<String> versions = List.copyOf(readCommits().keySet());
         return versions.get(versions.size() - 1);
@@ -179,8 +179,7 @@ public final class ReleasedLibraries {
 
     private static void compile(Path work, List<String> sources) throws Exception {
         List<String> arguments = new ArrayList<>(List.of(
-                "--release 17 -encoding UTF-8 -proc:none -g -parameters -XDstringConcat=inline -d classes",
-                "-sourcepath sources"));
+                "-encoding UTF-8 -proc:none -g -parameters -XDstringConcat=inline -d classes", "-sourcepath sources"));
         arguments.addAll(sources);
         Files.write(work.resolve("arguments"), arguments);
         String javac = Path.of(System.getProperty("java.home"), "bin", "javac").toString();

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  */
 final class ClusterStateLease {
     private static final String STATE = "state";
-    /** The instance names have an annotation of their own, because release 0.14 rewrites the whole state. */
+    /** The annotation with the instance names. */
     private static final String NAMES = "names";
 
     private static final long SLOW_MILLIS = 500;

@@ -250,8 +250,6 @@ class JobGroupsIT {
                 .as("the witness waits for three leases first")
                 .isGreaterThanOrEqualTo(
                         groups(witness).get("mail").config().lease().multipliedBy(3));
-        // An instance of release 0.14 refuses a candidate that states another bound than its own.
-        assertThat(groups(witness).get("mail").config().chosenDriftPpm()).isEmpty();
         assertThat(groups(witness).get("mail").config().lease()).hasMillis(3_600);
         awaitRunOn("witness");
         // Between voters, a single group never moves.

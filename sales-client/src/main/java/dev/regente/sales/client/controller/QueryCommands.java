@@ -240,14 +240,11 @@ public final class QueryCommands {
                             SalesException.Kind.CUT_OFF, formatId(view), formatId(coordinator.get())));
         }
 
-        /** A node of 0.14 names neither setting, and is not compared. */
         private static Optional<SalesException> findDifference(List<NodeStatus> answered, String setting) {
             Map<String, String> byNode = new TreeMap<>();
-            answered.stream()
-                    .filter(view -> view.cluster().hasNonNull(setting))
-                    .forEach(view -> byNode.put(
-                            formatId(view),
-                            TextSanitizer.sanitize(view.cluster().get(setting).asText())));
+            answered.forEach(view -> byNode.put(
+                    formatId(view),
+                    TextSanitizer.sanitize(view.cluster().path(setting).asText())));
             String values = byNode.entrySet().stream()
                     .map(node -> node.getKey() + "=" + node.getValue())
                     .collect(Collectors.joining(", "));
