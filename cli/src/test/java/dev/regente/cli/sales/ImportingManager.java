@@ -119,7 +119,7 @@ final class ImportingManager {
         return Optional.of(dialogue.remember()).filter(one -> dialogue.choice != null);
     }
 
-    /** The steps of "From 0.13" in {@code docs/upgrading.md}. */
+    /** The steps for imports of 0.13 in {@code docs/upgrading.md}. */
     void followUpgradeNotes(List<Import> withAll) throws Exception {
         for (Import one : withAll) {
             voidImport(one);
