@@ -1,12 +1,10 @@
 package dev.regente.cli;
 
+import static dev.regente.cli.InProcess.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Election;
 import dev.regente.kit.FreePorts;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,25 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code regente node members}, {@code add} and {@code remove}, as operators type them. */
 class MembersCommandIT {
-    /** Runs a command, checks its exit status, and returns what it has printed. */
-    static String run(int status, String... args) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        PrintStream before = System.out;
-        PrintStream errors = System.err;
-        System.setOut(out);
-        System.setErr(out);
-        try {
-            assertThat(Main.runCommand(args, out, out))
-                    .as(() -> String.join(" ", args) + ": " + bytes.toString(StandardCharsets.UTF_8))
-                    .isEqualTo(status);
-        } finally {
-            System.setOut(before);
-            System.setErr(errors);
-        }
-        return bytes.toString(StandardCharsets.UTF_8);
-    }
-
     @Test
     void nodesComeAndGo(@TempDir Path directory) throws Exception {
         String all = FreePorts.peers(4);

@@ -6,12 +6,9 @@ import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.support.Await;
 import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three real processes: one is killed and loses its disk, and one is stopped normally. */
+/** {@code regente node} in real processes, of which one is killed and loses its disk. */
 class NodeCommandIT {
     private static final long TIMEOUT_SECONDS = 300;
     private static final Pattern LEADER = Pattern.compile("\"event\":\"leader\",\"node\":\\d+,\"leader\":(\\d+|null)");
@@ -35,14 +32,18 @@ class NodeCommandIT {
     private final Map<Integer, String> leaders = new ConcurrentHashMap<>();
     private String peers;
 
-    private List<String> command(int id, String... more) {
+    private List<String> listArguments(int id, String... action) {
         List<String> words = new ArrayList<>(List.of("node"));
-        words.addAll(List.of(more));
+        words.addAll(List.of(action));
         words.addAll(List.of("--id", "" + id, "--peers", peers, "--safety", "tokens", "--events", "json"));
         words.addAll(List.of("--data", directory.resolve("n" + id).toString()));
         // so that a leader does not lose its lease because the machine is busy
         words.addAll(List.of("--timeout", "1s", "--lease", "1s"));
-        return SharedClasses.java(List.of("-Xmx64m"), Main.class, words);
+        return words;
+    }
+
+    private List<String> command(int id) {
+        return SharedClasses.java(List.of("-Xmx64m"), Main.class, listArguments(id));
     }
 
     private void recordLeader(int id, String line) {
@@ -52,56 +53,18 @@ class NodeCommandIT {
         }
     }
 
-    private int awaitAgreement(List<Integer> ids) throws InterruptedException {
+    private void awaitAgreement(List<Integer> ids) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (true) {
             String leader = leaders.getOrDefault(ids.get(0), "null");
             if (ids.stream().anyMatch(id -> leader.equals("" + id))
                     && ids.stream().allMatch(id -> leader.equals(leaders.get(id)))) {
-                return Integer.parseInt(leader);
+                return;
             }
             assertThat(System.nanoTime())
                     .as("agreement among " + ids + ": " + leaders)
                     .isLessThan(end);
             Thread.sleep(5);
-        }
-    }
-
-    private String replaceDisk(int id, int status, String... options) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(command(id, "replace"));
-        words.addAll(List.of(options));
-        Process replacing = new ProcessBuilder(words).redirectErrorStream(true).start();
-        String output = new String(replacing.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(replacing.waitFor()).as(output).isEqualTo(status);
-        return output;
-    }
-
-    @Test
-    void killedLeaderAndLostDiskAreReplaced() throws Exception {
-        peers = FreePorts.peers(3);
-        try (ProcessCluster nodes = new ProcessCluster(directory, 3, this::command).listener(this::recordLeader)) {
-            nodes.startAll();
-            Votes.awaitThree(directory, "n");
-            int first = awaitAgreement(nodes.ids());
-            nodes.kill(first);
-            leaders.remove(first);
-            List<Integer> rest = nodes.ids().stream().filter(id -> id != first).toList();
-            int second = awaitAgreement(rest);
-
-            try (Stream<Path> files = Files.walk(directory.resolve("n" + first))) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-            assertThat(replaceDisk(first, 0)).contains("done: this disk has replaced the lost one");
-            nodes.start(first);
-            assertThat(awaitAgreement(nodes.ids())).isEqualTo(second);
-
-            nodes.stop(second);
-            nodes.awaitEnd(second);
-            int third = rest.get(0) == second ? rest.get(1) : rest.get(0);
-            awaitAgreement(List.of(first, third)); // the node with the new disk votes
-            assertThat(replaceDisk(second, 2)).contains("this data directory already holds votes");
         }
     }
 
@@ -117,12 +80,15 @@ class NodeCommandIT {
             nodes.kill(1);
             nodes.kill(2);
             Files.move(directory.resolve("n2"), directory.resolve("lost"));
-            assertThat(replaceDisk(2, 0, "--force")).contains("without an answer from node 1.");
+            assertThat(InProcess.run(0, listArguments(2, "replace", "--force")))
+                    .contains("without an answer from node 1.");
             leaders.remove(1);
             nodes.start(1);
             awaitAgreement(List.of(1, 3));
 
-            assertThat(replaceDisk(2, 0)).contains("done:").doesNotContain("without an answer");
+            assertThat(InProcess.run(0, listArguments(2, "replace")))
+                    .contains("done: this disk has replaced the lost one")
+                    .doesNotContain("without an answer");
 
             nodes.kill(3);
             leaders.clear();

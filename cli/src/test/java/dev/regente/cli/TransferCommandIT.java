@@ -44,8 +44,8 @@ class TransferCommandIT {
     }
 
     private String run(int status, String... words) {
-        return MembersCommandIT.run(
-                status, Stream.concat(Stream.of(words), options.stream()).toArray(String[]::new));
+        return InProcess.run(
+                status, Stream.concat(Stream.of(words), options.stream()).toList());
     }
 
     private Election start(ElectionBuilder builder, String name) throws Exception {

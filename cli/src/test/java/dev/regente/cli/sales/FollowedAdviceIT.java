@@ -3,6 +3,7 @@ package dev.regente.cli.sales;
 import static dev.regente.cli.sales.OperatedServers.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.cli.InProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -79,7 +80,7 @@ class FollowedAdviceIT {
         assertThat(servers.awaitLine(1, "was wiped or replaced")).contains("WARN");
         servers.stop(2);
 
-        servers.run(0, replace);
+        InProcess.run(0, replace);
         servers.startAgain(2);
         assertRejoins(2);
     }
@@ -94,7 +95,7 @@ class FollowedAdviceIT {
         servers.stop(2);
 
         moveDataAway(2);
-        servers.run(0, replace);
+        InProcess.run(0, replace);
         servers.startAgain(2);
         assertRejoins(2);
     }
@@ -102,18 +103,18 @@ class FollowedAdviceIT {
     @Test
     void removedNodeAndItsNewAddress() throws Exception {
         List<String> ofMember = join(List.of("--id=1"), CERTIFICATES.get(1));
-        servers.run(0, join(List.of("server", "remove", "3", "--timeout=5s", "--peers", servers.peers(1)), ofMember));
+        InProcess.run(0, join(List.of("server", "remove", "3", "--timeout=5s", "--peers", servers.peers(1)), ofMember));
         servers.sell(1);
         List<String> add = servers.awaitCommand(3, "add");
         assertThat(servers.awaitLine(3, "server add"))
                 .contains("was removed", "on a member's machine, with that node's --id and --tls options");
-        servers.run(0, join(add, ofMember));
+        InProcess.run(0, join(add, ofMember));
         assertRejoins(3);
 
         servers.stop(3);
         servers.chooseNewAddress(3);
         servers.start(3, servers.peers(1, 2, 3));
-        assertThat(servers.run(0, servers.awaitCommand(3, "move")))
+        assertThat(InProcess.run(0, servers.awaitCommand(3, "move")))
                 .containsPattern("3 +voter +" + servers.peers(3).substring(2));
         assertRejoins(3);
     }

@@ -6,7 +6,9 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 
 /**
@@ -47,17 +49,12 @@ public record Keytool(Path certificate, Path store, Path password) {
                 SECRET));
         pair.addAll(List.of(more));
         run(pair.toArray(String[]::new));
-        run(
-                "-exportcert",
-                "-rfc",
-                "-alias",
-                "a",
-                "-keystore",
-                store,
-                "-storepass",
-                SECRET,
-                "-file",
-                made.certificate().toString());
+        byte[] encoded = KeyStore.getInstance(made.store().toFile(), SECRET.toCharArray())
+                .getCertificate("a")
+                .getEncoded();
+        String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(encoded);
+        Files.writeString(
+                made.certificate(), "-----BEGIN CERTIFICATE-----\n" + lines + "\n-----END CERTIFICATE-----\n");
         Files.writeString(made.password(), SECRET + "\n");
         if (FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
             Files.setPosixFilePermissions(made.store(), PosixFilePermissions.fromString("rw-------"));
@@ -81,7 +78,7 @@ public record Keytool(Path certificate, Path store, Path password) {
     private static void run(String... words) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.add("-J-XX:TieredStopAtLevel=1");
+        command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -3,6 +3,7 @@ package dev.regente.cli.sales;
 import static dev.regente.cli.sales.OperatedServers.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.cli.InProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +45,7 @@ class ObservedServerIT {
             List<String> force = fill(servers.awaitCommand(1, "force-alone"), "DIR", servers.data(2));
             servers.stop(1);
             servers.stop(2);
-            servers.run(0, join(force, List.of("--yes")));
+            InProcess.run(0, join(force, List.of("--yes")));
             servers.startAgain(2);
             servers.sell(2);
             servers.awaitAllSalesOn(2);
@@ -66,9 +67,9 @@ class ObservedServerIT {
 
     private void restoreAsAdvised(OperatedServers servers, int id) throws Exception {
         Path rescued = directory.resolve("rescued " + id + ".db");
-        servers.run(0, fill(servers.awaitCommand(id, "backup"), "FILE", rescued));
+        InProcess.run(0, fill(servers.awaitCommand(id, "backup"), "FILE", rescued));
         Files.move(servers.data(id), directory.resolve("damaged " + id));
-        servers.run(0, fill(servers.awaitCommand(id, "restore"), "FILE", rescued));
+        InProcess.run(0, fill(servers.awaitCommand(id, "restore"), "FILE", rescued));
     }
 
     private static void sellAndStopVoter(OperatedServers servers) throws Exception {

@@ -139,7 +139,7 @@ final class OperatedServers implements AutoCloseable {
         return new NodeAddress("http", "127.0.0.1", ports.get(id - 1));
     }
 
-    /** Runs {@code regente} with these arguments, and returns its output, which also goes into the lines. */
+    /** Runs {@code regente} in a process, so that all its output, and no other, goes into the lines. Returns that output. */
     String run(int status, List<String> arguments) throws IOException, InterruptedException {
         Process command = new ProcessBuilder(toJava(false, arguments))
                 .redirectErrorStream(true)
