@@ -13,6 +13,8 @@ import dev.regente.sales.file.SaleBatch;
 import dev.regente.sales.file.model.SaleDetails;
 import dev.regente.sales.file.model.SaleRow;
 import dev.regente.support.ReleasedLibraries;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +81,9 @@ class RollingUpgradeIT {
         cluster.processes().stop(id);
         cluster.processes().awaitEnd(id);
         cluster.processes().start(id);
-        RealCluster.await("node " + id + " is back and has what the coordinator has", () -> caughtUp(cluster, id));
+        SalesClient client = cluster.client();
+        RealCluster.await(
+                "node " + id + " is back and has what the coordinator has", () -> caughtUp(cluster, client, id));
     }
 
     /** A payment needs a later layout of log entries than a plain sale, and both releases must read it. */
@@ -100,8 +104,7 @@ class RollingUpgradeIT {
         ReleasedLibraries.run(directory, command.toArray(String[]::new));
     }
 
-    private static boolean caughtUp(RealCluster cluster, int id) throws Exception {
-        SalesClient client = cluster.client();
+    private static boolean caughtUp(RealCluster cluster, SalesClient client, int id) throws Exception {
         int coordinator = cluster.serving().orElseThrow();
         JsonNode view =
                 client.fetchClusterViewFrom(NodeAddress.parse(cluster.address(coordinator)), Duration.ofMinutes(1));
@@ -120,21 +123,33 @@ class RollingUpgradeIT {
         JsonNode total = manager.fetchReport(new ReportQuery(ReportQuery.Kind.SELLER, JOAO, null, null, null, null));
         // Two of the sample sales are João's.
         assertThat(total.path("count").asInt()).isEqualTo(recorded.size() + 2);
+        List<String> expected = recorded.stream().map(UUID::toString).toList();
         for (int id : cluster.processes().ids()) {
             NodeAddress node = NodeAddress.parse(cluster.address(id));
-            UUID last = recorded.get(recorded.size() - 1);
-            RealCluster.await("node " + id + " holds the last sale", () -> holds(manager, node, last));
-            for (UUID sale : recorded) {
-                assertThat(holds(manager, node, sale))
-                        .as("sale %s on node %s", sale, id)
-                        .isTrue();
-            }
+            RealCluster.await(
+                    "node " + id + " holds the last sale",
+                    () -> listOwnCopy(manager, node).contains(expected.getLast()));
+            assertThat(listOwnCopy(manager, node))
+                    .as("the sales on node %s", id)
+                    .filteredOn(sale -> !sale.startsWith("demo-"))
+                    .containsExactlyInAnyOrderElementsOf(expected);
         }
     }
 
-    private static boolean holds(SalesClient client, NodeAddress node, UUID sale) throws Exception {
-        return client.fetchLocalCopyFrom(node, "/api/sales/" + sale + "?stale=true", Duration.ofMinutes(1))
-                .isPresent();
+    /** Returns the ids of João's sales in the node's own database. */
+    private static List<String> listOwnCopy(SalesClient client, NodeAddress node) throws Exception {
+        List<String> ids = new ArrayList<>();
+        String path = "/api/sales?stale=true&limit=500&seller=" + JOAO;
+        String after = "";
+        while (true) {
+            JsonNode page = client.fetchLocalCopyFrom(node, path + after, Duration.ofMinutes(1))
+                    .orElseThrow();
+            page.path("sales").forEach(sale -> ids.add(sale.path("id").asText()));
+            if (!page.hasNonNull("next")) {
+                return ids;
+            }
+            after = "&after=" + URLEncoder.encode(page.get("next").asText(), StandardCharsets.UTF_8);
+        }
     }
 
     /** Records sales until it is stopped. */
