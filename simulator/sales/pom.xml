@@ -39,6 +39,14 @@
       </activation>
       <dependencies>
         <dependency>
+          <!-- the sweeps share SweptRuns -->
+          <groupId>dev.regente</groupId>
+          <artifactId>simulator-core</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>dev.regente</groupId>
           <artifactId>test-support</artifactId>
         </dependency>

@@ -8,6 +8,7 @@ import dev.regente.cli.sales.TestShop.Result;
 import dev.regente.sales.client.SalesCommand;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -109,15 +109,24 @@ class ImportHistoriesIT {
     }
 
     /** As many consecutive seeds as there are combinations run each of them once. */
-    static Stream<ShopHistory> sample() {
+    private static List<ShopHistory> drawHistories() {
         List<ShopHistory> all = ShopHistory.combinations();
         Collections.shuffle(all, new Random(1));
-        return IntStream.of(Seeds.of(3, 120)).mapToObj(seed -> all.get(Math.floorMod(seed, all.size())));
+        return IntStream.of(Seeds.of(3, 120))
+                .mapToObj(seed -> all.get(Math.floorMod(seed, all.size())))
+                .toList();
     }
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("sample")
-    void onlyACorrectionThatDoesNotStopEndsWithAnotherTotal(ShopHistory history) throws Exception {
+    @Test
+    @Sweep
+    void onlyACorrectionThatDoesNotStopEndsWithAnotherTotal() throws Exception {
+        for (ShopHistory history : drawHistories()) {
+            openShop();
+            checkTotal(history);
+        }
+    }
+
+    private void checkTotal(ShopHistory history) throws Exception {
         ImportingManager manager = new ImportingManager(shop, history);
 
         int excess = liveAndFindExcess(history, manager);

@@ -5,6 +5,7 @@ import static dev.regente.election.confirmation.EditedCluster.SECOND;
 
 import dev.regente.election.confirmation.EditedCluster.Kind;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +22,7 @@ class EmptyMajorityTest {
     private static final List<Integer> FIVE = List.of(1, 2, 3, 4, 5);
 
     private static long[] listSeeds() {
-        long first = LONG ? Seeds.first() : 0;
+        long first = Seeds.areNew() ? Seeds.first() : 0;
         return LongStream.range(first, first + (LONG ? 60 : 4)).toArray();
     }
 
@@ -34,6 +35,7 @@ class EmptyMajorityTest {
         "FIXED_ATTACHMENT, ORDINARY",
         "NAMED_ELECTIONS, ORDINARY"
     })
+    @Sweep
     void emptyMajorityFoundsNothingBesideSurvivors(Kind kind, FoundingSettings.Disk declared) {
         for (long seed : listSeeds()) {
             List<Integer> voters = seed / 2 % 2 == 0 ? THREE : FIVE;

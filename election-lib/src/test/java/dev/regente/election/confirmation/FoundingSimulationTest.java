@@ -8,11 +8,12 @@ import dev.regente.election.confirmation.EditedCluster.Kind;
 import dev.regente.election.confirmation.FoundingInvariants.Exemption;
 import dev.regente.election.confirmation.Plan.Hold;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.support.Bounds;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -397,16 +398,20 @@ class FoundingSimulationTest {
 
     @Test
     @Tag("slow")
+    @Sweep
     void restoreMachineByMachineEndsWithALeader() {
-        long firstSeed = LONG ? Seeds.first() : 0;
+        long firstSeed = Seeds.areNew() ? Seeds.first() : 0;
         int runs = LONG ? 600 : 40;
         Map<String, Integer> reached = new TreeMap<>();
         for (long seed = firstSeed; seed < firstSeed + runs; seed++) {
             restore(seed).forEach(each -> reached.merge(each, 1, Integer::sum));
         }
         System.out.println("restores that reached each state, of " + runs + ": " + reached);
+        Bounds.limitShare("all must be restored again", 14, reached.getOrDefault("advice: restore all again", 0), runs);
+        if (Seeds.areNew()) {
+            return;
+        }
         assertThat(reached.get("waits for an old node")).isGreaterThan(runs / 3);
-        assertThat(reached.getOrDefault("advice: restore all again", 0)).isLessThan(runs / 6);
         assertThat(reached)
                 .containsKeys("grown before", "forced before", "old node is only stopped")
                 .containsKeys("restart", "partition", "pause", "slow writes");
@@ -463,8 +468,9 @@ class FoundingSimulationTest {
 
     @Test
     @Tag("slow")
+    @Sweep(weight = 4)
     void promisesHoldUnderRandomEditsAndFaults() {
-        long firstSeed = LONG ? Seeds.first() : 0;
+        long firstSeed = Seeds.areNew() ? Seeds.first() : 0;
         int runs = LONG ? 3000 : 360;
         Map<String, Integer> reached = new TreeMap<>();
         for (Kind kind : Kind.values()) {
@@ -474,6 +480,9 @@ class FoundingSimulationTest {
         }
         System.out.println("runs that reached each state, of " + runs + ": " + reached);
         assertFewAreExcused(reached, runs);
+        if (Seeds.areNew()) {
+            return;
+        }
         assertThat(reached.get("leader of election 1")).isGreaterThan(runs / Kind.values().length * 9 / 10);
         assertThat(reached)
                 .containsKeys("partition", "pause", "slow writes", "lost disk", "rollback", "second cluster", "force")
@@ -484,8 +493,9 @@ class FoundingSimulationTest {
     /** Most machines have {@code replacesLostDisk()} in their settings, at the first start and when they are added. */
     @Test
     @Tag("slow")
+    @Sweep(weight = 2)
     void promisesHoldIfNodesThatHaveLostNothingDeclareAReplacement() {
-        long firstSeed = LONG ? Seeds.first() : 0;
+        long firstSeed = Seeds.areNew() ? Seeds.first() : 0;
         int runs = LONG ? 1500 : 150;
         List<Kind> kinds =
                 List.of(Kind.PLAIN, Kind.WITH_LOG, Kind.NAMED_ELECTIONS, Kind.FIXED_ATTACHMENT, Kind.RESTORED);
@@ -496,8 +506,10 @@ class FoundingSimulationTest {
             }
         }
         System.out.println("runs with replacements that reached each state, of " + runs + ": " + reached);
-        assertThat(reached.get("added as a replacement")).isGreaterThan(LONG ? runs * 2 / 5 : runs / 2);
         assertFewAreExcused(reached, runs);
+        if (!Seeds.areNew()) {
+            assertThat(reached.get("added as a replacement")).isGreaterThan(runs / 2);
+        }
     }
 
     private static Set<Integer> drawDeclaring(long seed) {
@@ -506,11 +518,13 @@ class FoundingSimulationTest {
     }
 
     private static void assertFewAreExcused(Map<String, Integer> reached, int runs) {
-        assertThat(reached.get("careful")).isGreaterThan(runs / 4);
-        assertThat(reached.get("all ready")).isGreaterThan(runs * (LONG ? 85 : 90) / 100);
-        MOST_EXCUSED_PERCENT.forEach((exemption, percent) -> assertThat(reached.getOrDefault("exempt " + exemption, 0))
-                .as("runs excused by %s", exemption)
-                .isLessThanOrEqualTo(runs * percent / 100));
+        MOST_EXCUSED_PERCENT.forEach((exemption, percent) -> Bounds.limitShare(
+                "excused by " + exemption, percent, reached.getOrDefault("exempt " + exemption, 0), runs));
+        Bounds.limitShare("not all are ready", 15, runs - reached.getOrDefault("all ready", 0), runs);
+        if (!Seeds.areNew()) {
+            assertThat(reached.get("careful")).isGreaterThan(runs / 4);
+            assertThat(reached.get("all ready")).isGreaterThan(runs * 90 / 100);
+        }
     }
 
     @ParameterizedTest(name = "{0}")
@@ -610,21 +624,24 @@ class FoundingSimulationTest {
         return cluster.reached;
     }
 
-    /**
-     * Every short sequence of steps on three nodes: a node stops, is cut off, or starts with any list that has it. The
-     * long form adds a sample of longer sequences.
-     */
+    /** Every short sequence of steps on three nodes: a node stops, is cut off, or starts with any list that has it. */
     @ParameterizedTest
     @EnumSource(names = {"WITH_LOG", "NAMED_ELECTIONS"})
     @Tag("slow")
     void promisesHoldInEveryShortSequence(Kind kind) {
-        long seed = Seeds.first();
         for (List<Integer> first : LONG ? List.of(ONE, List.of(1, 2), THREE) : List.of(ONE, THREE)) {
             IntStream.range(0, countSequences(2)).forEach(number -> checkSequence(kind, first, 2, number));
-            if (LONG) {
-                new Random(seed)
-                        .ints(1000, 0, countSequences(4))
-                        .forEach(number -> checkSequence(kind, first, 4, number));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WITH_LOG", "NAMED_ELECTIONS"})
+    @Tag("slow")
+    @Sweep
+    void promisesHoldInLongerSequences(Kind kind) {
+        for (List<Integer> first : List.of(ONE, List.of(1, 2), THREE)) {
+            for (int seed : Seeds.of(2, 1_000)) {
+                checkSequence(kind, first, 4, new SplittableRandom(seed).nextInt(countSequences(4)));
             }
         }
     }

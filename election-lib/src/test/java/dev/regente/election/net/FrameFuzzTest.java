@@ -8,6 +8,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -126,6 +127,7 @@ class FrameFuzzTest {
 
     /** All frames before the damage are accepted, and none after it. */
     @Test
+    @Sweep
     void damagedFramesAreNotAccepted() throws Exception {
         Random random = new Random(Seeds.first());
         List<Real> all = conversation();
@@ -163,6 +165,7 @@ class FrameFuzzTest {
 
     /** A forged payload with a correct checksum reaches the codec, which accepts only messages of known kinds. */
     @Test
+    @Sweep
     void forgedPayloadsAreDecodedOrDropped() throws Exception {
         Random random = new Random(Seeds.first() + 1L);
         List<Real> all = conversation();
@@ -191,6 +194,7 @@ class FrameFuzzTest {
     }
 
     @Test
+    @Sweep
     void randomBytesAreNotAcceptedAsFrames() {
         Random random = new Random(Seeds.first() + 2L);
         for (int i = 0; i < INPUTS; i++) {

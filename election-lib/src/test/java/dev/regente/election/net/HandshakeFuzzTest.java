@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,7 @@ class HandshakeFuzzTest {
     }
 
     @Test
+    @Sweep
     void randomMessagesNeverCompleteHandshake() {
         Random random = new Random(Seeds.first());
         for (int i = 0; i < INPUTS; i++) {
@@ -64,6 +66,7 @@ class HandshakeFuzzTest {
     }
 
     @Test
+    @Sweep
     void diallerDetectsChangedOpening() {
         Random random = new Random(Seeds.first() + 1L);
         for (int i = 0; i < INPUTS; i++) {
@@ -80,6 +83,7 @@ class HandshakeFuzzTest {
     }
 
     @Test
+    @Sweep
     void diallerDetectsChangedAnswer() {
         Random random = new Random(Seeds.first() + 2L);
         for (int i = 0; i < INPUTS; i++) {
@@ -93,6 +97,7 @@ class HandshakeFuzzTest {
     }
 
     @Test
+    @Sweep
     void acceptorDetectsChangedProof() {
         Random random = new Random(Seeds.first() + 3L);
         byte[] before = new byte[33];

@@ -30,11 +30,9 @@ import net.jqwik.api.statistics.Statistics;
 /** Any {@link TillTable} gives its true sum, or a question that offers it, unless no reader could know that sum. */
 @Tag("slow")
 class FinalFigureProperties {
-    // From a new seed these shares have a standard error of up to one point, so only the fixed seed has narrow limits.
-    private static final boolean IS_SWEEP = Boolean.getBoolean("regente.long");
-    private static final int MIN_PERCENT_WITHOUT_QUESTION = IS_SWEEP ? 11 : 15;
-    private static final int MAX_PERCENT_OFFERED_LATER = IS_SWEEP ? 14 : 12;
-    private static final int MIN_PERCENT_OF_EACH_HEADING = IS_SWEEP ? 4 : 5;
+    private static final int MIN_PERCENT_WITHOUT_QUESTION = 15;
+    private static final int MAX_PERCENT_OFFERED_LATER = 12;
+    private static final int MIN_PERCENT_OF_EACH_HEADING = 5;
 
     /** What a table says about its true sum. Each shape but the first also fits a table with another true sum. */
     enum Shape {

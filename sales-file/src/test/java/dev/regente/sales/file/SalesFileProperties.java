@@ -34,8 +34,7 @@ import net.jqwik.api.statistics.Statistics;
  */
 class SalesFileProperties {
     private static final String SEED = "7";
-    /** From a new seed the share has a standard error of four points, so only the fixed seed has a narrow limit. */
-    private static final int MIN_PERCENT_WITH_FIVE_SALES = Boolean.getBoolean("regente.long") ? 20 : 35;
+    private static final int MIN_PERCENT_WITH_FIVE_SALES = 35;
 
     private static final LocalDate FIRST = LocalDate.of(2024, 1, 1);
 

@@ -8,6 +8,7 @@ import dev.regente.election.RealTaskHost;
 import dev.regente.kit.TaskHost.Cause;
 import dev.regente.support.Await;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Test;
  * A step-down must follow the hooks. The real runner also meets {@code System.exit}.
  */
 class LeaderWorkIT {
-    private static final int[] SEEDS = Seeds.of(60, 2_000);
     private static final int ROUNDS = 5;
     /** Too rare among independent draws, so some rounds begin with it. */
     private static final List<Cause> REPEATED_PREEMPTION = List.of(Cause.PREEMPTION, Cause.LIMIT, Cause.PREEMPTION);
@@ -46,9 +46,14 @@ class LeaderWorkIT {
     private final Map<String, Integer> drawn = new TreeMap<>();
     private final Map<String, Integer> drawnExits = new TreeMap<>();
 
+    private static int[] drawSeeds() {
+        return Seeds.of(60, 2_000);
+    }
+
     @Test
+    @Sweep
     void realRunner() {
-        for (int seed : SEEDS) {
+        for (int seed : drawSeeds()) {
             try (RealTaskHost host = new RealTaskHost()) {
                 Trial trial = new Trial(host, seed);
                 trial.check();
@@ -56,19 +61,23 @@ class LeaderWorkIT {
             }
         }
         System.out.println(drawnExits);
-        assertThat(drawnExits).hasSize(2 * Exit.values().length);
+        if (!Seeds.areNew()) {
+            assertThat(drawnExits).hasSize(2 * Exit.values().length);
+        }
     }
 
     @Test
+    @Sweep
     void fakeElection() {
-        for (int seed : SEEDS) {
+        for (int seed : drawSeeds()) {
             new Trial(new FakeTaskHost(), seed).check();
         }
     }
 
     @Test
+    @Sweep
     void simulatedNode() {
-        for (int seed : SEEDS) {
+        for (int seed : drawSeeds()) {
             SimulationThread.supervise(thread -> {
                 new Trial(new SimulatedTaskHost(thread), seed).check();
                 return true;
@@ -79,8 +88,10 @@ class LeaderWorkIT {
     @AfterEach
     void eachBehaviourHasMetEachCause() {
         System.out.println(drawn);
-        // A task that has returned cannot fail.
-        assertThat(drawn).hasSize(Behaviour.values().length * Cause.values().length - 1);
+        if (!Seeds.areNew()) {
+            // A task that has returned cannot fail.
+            assertThat(drawn).hasSize(Behaviour.values().length * Cause.values().length - 1);
+        }
     }
 
     /** One call of the task. */

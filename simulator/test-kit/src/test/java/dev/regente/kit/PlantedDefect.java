@@ -23,10 +23,13 @@ enum PlantedDefect implements SystemUnderTest {
     STOPS_WITHOUT_TIMER,
     /** Likewise, but the nominator is asked again and again. */
     STOPS_WITH_TIMER,
+    /** Likewise, but only until 20 s on its clock, so that an election is late. */
+    STALLS,
     /** Every leader allows for only half of the drift that the nodes are set to tolerate. */
     HALF_OF_THE_DRIFT;
 
     private static final long STOP_NANOS = 2_000_000_000L;
+    private static final long RESUME_NANOS = 20_000_000_000L;
 
     @Override
     public String description() {
@@ -68,18 +71,23 @@ enum PlantedDefect implements SystemUnderTest {
     }
 
     private Nominator plant(Nominator real, Nominator.Confirmation confirmation) {
-        if (this != STOPS_WITHOUT_TIMER && this != STOPS_WITH_TIMER) {
+        if (this == NONE || this == HALF_OF_THE_DRIFT) {
             return real;
         }
         return createProxy(Nominator.class, (proxy, method, arguments) -> {
-            if (!method.getName().equals("begin") || confirmation.node().now() <= STOP_NANOS) {
+            if (!method.getName().equals("begin")
+                    || !isStopped(confirmation.node().now())) {
                 return method.invoke(real, arguments);
             }
-            if (this == STOPS_WITH_TIMER) {
+            if (this != STOPS_WITHOUT_TIMER) {
                 confirmation.backOff("planted");
             }
             return null;
         });
+    }
+
+    private boolean isStopped(long nowNanos) {
+        return nowNanos > STOP_NANOS && (this != STALLS || nowNanos < RESUME_NANOS);
     }
 
     private static <T> T createProxy(Class<T> type, InvocationHandler handler) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
-import dev.regente.support.Seeds;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -98,7 +97,7 @@ class PlantedDefectsTest {
     void generatedRunsCatchAnElectionThatStops(String algorithm, PlantedDefect defect) {
         FaultScenarios scenarios =
                 ElectionProperties.SCENARIOS.algorithm(algorithm).sessions();
-        int[] seeds = Seeds.of(40, 200);
+        int[] seeds = IntStream.rangeClosed(1, 40).toArray();
 
         long caught = Arrays.stream(seeds)
                 .filter(seed -> !scenarios.draw(seed).run(defect).outcome().held())

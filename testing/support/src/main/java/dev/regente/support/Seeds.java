@@ -4,35 +4,39 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * The consecutive seeds of a sweep. They start at 1, and with {@code -Dregente.long=true} at a random number, which is printed.
- * {@code -Dregente.first} sets the first seed, and {@code -Dregente.schedules} their number. {@code .ci/sweeps} runs each class that
- * uses this one, and each {@linkplain PropertySweeps property with a fixed seed}.
+ * The consecutive seeds of a {@link Sweep}. They start at 1, and with {@code -Dregente.long=true} at a random number, which is printed.
+ * {@code -Dregente.first} sets the first seed, and {@code -Dregente.schedules} their number.
  */
 public final class Seeds {
+    static final String FIRST_PROPERTY = "regente.first";
+    static final int FIXED = 1;
     static final boolean LONG = Boolean.getBoolean("regente.long");
-    private static final int FIRST = Integer.getInteger(
-            "regente.first", LONG ? ThreadLocalRandom.current().nextInt(1, 1 << 30) : 1);
+    private static final int DEFAULT_FIRST = LONG ? ThreadLocalRandom.current().nextInt(2, 1 << 30) : FIXED;
 
     static {
         if (LONG) {
-            System.out.println("To repeat these sweeps, add -Dregente.first=" + FIRST);
+            System.out.println("To repeat these sweeps, add -Dregente.first=" + readFirst());
         }
     }
 
     private Seeds() {}
 
-    /** Returns whether the seeds are new, so that only the guarantees are judged, and no tight time or count. */
+    /** Returns whether a sweep is running from new seeds, so that {@link Bounds} counts what it would otherwise fail. */
     public static boolean areNew() {
-        return FIRST != 1;
+        return Round.current().filter(Round::hasNewSeeds).isPresent();
     }
 
     public static int first() {
-        return FIRST;
+        return Round.require().first();
     }
 
-    /** Returns the seeds, given how many an ordinary build and a long sweep use. */
+    /** Returns the seeds, given how many an ordinary build and the long run use. */
     public static int[] of(int usualCount, int longCount) {
-        return IntStream.range(FIRST, FIRST + count(usualCount, longCount)).toArray();
+        return IntStream.range(first(), first() + count(usualCount, longCount)).toArray();
+    }
+
+    static int readFirst() {
+        return Integer.getInteger(FIRST_PROPERTY, DEFAULT_FIRST);
     }
 
     static int count(int usualCount, int longCount) {

@@ -18,6 +18,7 @@ import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.Target;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -134,6 +135,7 @@ class DetectorTest {
             { at: 1s, crash: 5, for: 1s }, { at: 2000010us, crash: 5 }                | 5
             { at: 1s, crash: 5, for: 1ms }, { at: 1001010us, crash: 5, silent: true } | 5
             """)
+    @Sweep
     void everyNodeLearnsOfACrashRightAfterAStart(String faults, int crashed) {
         for (String algorithm : List.of("bully", "ring")) {
             Scenario scenario = ScenarioYaml.read(

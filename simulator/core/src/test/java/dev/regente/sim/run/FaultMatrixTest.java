@@ -6,10 +6,13 @@ import dev.regente.sim.algorithm.AlgorithmCatalog;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
+import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -71,6 +74,7 @@ class FaultMatrixTest {
 
     @ParameterizedTest
     @MethodSource("algorithms")
+    @Sweep
     void noFaultCausesAViolation(String algorithm) {
         for (int nodes : algorithm.startsWith("database") ? List.of(2, 3, 7) : List.of(1, 2, 3, 7)) {
             for (int seed : Seeds.of(2, 4)) {
@@ -82,11 +86,18 @@ class FaultMatrixTest {
 
                     // in a ring of the textbooks, a repeated or late message may go round for ever
                     boolean mayNotEnd = algorithm.contains("classic") && !fault.equals(NETWORK.formatted(""));
-                    assertThat(outcome.violations())
-                            .as(text)
-                            .allMatch(each -> mayNotEnd && each.property().equals("event-limit"));
+                    judge(outcome, mayNotEnd);
                 }
             }
+        }
+    }
+
+    private static void judge(ScenarioRun.Outcome outcome, boolean mayNotEnd) {
+        boolean isEndless = !outcome.violations().isEmpty()
+                && outcome.violations().stream()
+                        .allMatch(each -> each.property().equals("event-limit"));
+        if (!(mayNotEnd && isEndless)) {
+            SweptRuns.judge(new ElectionSystem(), outcome);
         }
     }
 
@@ -125,6 +136,7 @@ class FaultMatrixTest {
     }
 
     @Test
+    @Sweep(weight = 2)
     void noPairOfFaultsCausesAViolationOrDependsOnTheOrderOfItsLines() {
         List<String> findings = new ArrayList<>();
         for (int seed : Seeds.of(1, 20)) {
@@ -136,7 +148,9 @@ class FaultMatrixTest {
                 }
             }
         }
-        assertThat(findings).anyMatch(detail -> detail.contains("answers-in-time"));
+        if (!Seeds.areNew()) {
+            assertThat(findings).anyMatch(detail -> detail.contains("answers-in-time"));
+        }
     }
 
     /**
@@ -181,10 +195,7 @@ class FaultMatrixTest {
                 .formatted(seed, faults.contains("for: 12s") ? "25s" : "15s", algorithm, nodes);
         ScenarioRun.Outcome outcome = run(seed, head, first, second);
 
-        boolean mayNotEnd = algorithm.contains("classic");
-        assertThat(outcome.violations())
-                .as(head + faults)
-                .allMatch(each -> mayNotEnd && each.property().equals("event-limit"));
+        judge(outcome, algorithm.contains("classic"));
         assertThat(run(seed, head, second, first).fingerprint())
                 .as(head + faults)
                 .isEqualTo(outcome.fingerprint());
@@ -218,6 +229,7 @@ class FaultMatrixTest {
     }
 
     @Test
+    @Sweep
     void lineThatDoesNotActChangesNoExpectation() {
         Set<Integer> idleKinds = new TreeSet<>();
         Set<Boolean> results = new TreeSet<>();
@@ -259,8 +271,10 @@ class FaultMatrixTest {
                 }
             }
         }
-        assertThat(idleKinds).hasSizeGreaterThan(kinds - 4);
-        assertThat(results).containsExactly(false, true);
+        if (!Seeds.areNew()) {
+            assertThat(idleKinds).hasSizeGreaterThan(kinds - 4);
+            assertThat(results).containsExactly(false, true);
+        }
     }
 
     @ParameterizedTest

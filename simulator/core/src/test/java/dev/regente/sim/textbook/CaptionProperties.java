@@ -8,6 +8,7 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.YamlTree;
 import dev.regente.sim.textbook.ExerciseTrace.Message;
 import dev.regente.sim.yaml.ScenarioYaml;
+import dev.regente.support.Bounds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -193,6 +194,10 @@ class CaptionProperties {
         String request = JSON.writeValueAsString(Map.of("language", "en", "yaml", exercise.yaml()));
         JsonNode rounds = JSON.readTree(TextbookExerciseRunner.handleRequest(YamlTree.parse("request", request)))
                 .get("rounds");
+        Bounds.check(exercise.yaml().hashCode(), exercise.yaml(), () -> checkRounds(exercise, trace, rounds));
+    }
+
+    private static void checkRounds(Exercise exercise, ExerciseTrace trace, JsonNode rounds) {
         for (int number = 1; number < rounds.size(); number++) {
             JsonNode round = rounds.get(number);
             Moment moment = new Moment(exercise, trace, round.get("at").asLong());
@@ -225,11 +230,13 @@ class CaptionProperties {
                     counts.check(false, true).count(count -> count >= 5);
                 });
 
-        assertThat(answer.turnaroundNanos()).allMatch(nanos -> nanos <= longest, "at most " + longest);
-        if (exercise.isRing()) {
-            List<Long> busy = measureBusyTimes(messages, true, message -> findEndOfHop(message, messages));
-            assertThat(answer.turnaroundNanos()).hasSizeLessThanOrEqualTo(busy.size());
-        }
+        Bounds.check(exercise.yaml().hashCode(), exercise.yaml(), () -> {
+            assertThat(answer.turnaroundNanos()).allMatch(nanos -> nanos <= longest, "at most " + longest);
+            if (exercise.isRing()) {
+                List<Long> busy = measureBusyTimes(messages, true, message -> findEndOfHop(message, messages));
+                assertThat(answer.turnaroundNanos()).hasSizeLessThanOrEqualTo(busy.size());
+            }
+        });
     }
 
     /** Returns the lengths of the periods in which a message is in transit, or a node may wait for one. */

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
@@ -20,11 +22,13 @@ class ChangingMembersTest {
     private static final int USUAL = 8;
 
     @Test
+    @Sweep
     void noAcknowledgedSaleIsLostWhileTheMembersChange() {
         check(ChangingMembersTest::scenario);
     }
 
     @Test
+    @Sweep
     void noAcknowledgedSaleIsLostUnderEveryKindOfFault() {
         check(seed -> SalesScenarios.nodesWithOtherMembers(SalesScenarios.nodesInSwarm(5, seed, Choices.seeded(seed))));
     }
@@ -40,7 +44,7 @@ class ChangingMembersTest {
 
     private static void check(LongFunction<Scenario> scenarios) {
         for (long seed : Seeds.of(USUAL, 200)) {
-            GeneratedRun.check(new SalesNodeSystem(), scenarios.apply(seed));
+            SweptRuns.check(new SalesNodeSystem(), scenarios.apply(seed), GeneratedRun::check);
         }
     }
 

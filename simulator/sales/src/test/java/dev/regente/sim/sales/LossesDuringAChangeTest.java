@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.protocol.Rule;
 import dev.regente.sim.core.Violation;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -54,12 +56,15 @@ class LossesDuringAChangeTest {
         "4, 5, true",
         "5, 4, false"
     })
+    @Sweep(weight = 2)
     void noSaleIsLostWithOneDisk(int before, int after, boolean restartsLeader) {
         int[] seeds = Seeds.of(2, 100);
         List<Scenario> drawn = draw(seeds, before, after, restartsLeader).toList();
 
-        drawn.forEach(scenario -> GeneratedRun.check(new SalesNodeSystem(), scenario));
-        assertThat(drawn).as("runs in which the change began").hasSizeGreaterThanOrEqualTo(seeds.length * 9 / 10);
+        drawn.forEach(scenario -> SweptRuns.check(new SalesNodeSystem(), scenario, GeneratedRun::check));
+        if (!Seeds.areNew()) {
+            assertThat(drawn).as("runs in which the change began").hasSizeGreaterThanOrEqualTo(seeds.length * 9 / 10);
+        }
     }
 
     @ParameterizedTest

@@ -7,12 +7,14 @@ import dev.regente.election.confirmation.NonVoting;
 import dev.regente.election.protocol.Rule;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +41,7 @@ class LostDisksTest {
     }
 
     @Test
+    @Sweep(weight = 4)
     void noSaleIsLostAndSalesResume() {
         int[] seeds = Seeds.of(8, 2_000);
         int withoutWipes = 0;
@@ -50,7 +53,7 @@ class LostDisksTest {
                         .filter(fault -> !(fault instanceof Fault.Wipe))
                         .toList());
             }
-            GeneratedRun.check(new SalesNodeSystem(), scenario);
+            SweptRuns.check(new SalesNodeSystem(), scenario, GeneratedRun::check);
         }
         System.out.println(withoutWipes + " of " + seeds.length + " runs keep a disk that was drawn to be lost");
     }

@@ -12,7 +12,10 @@ import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Interceptor;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.Violation;
+import dev.regente.sim.election.SweptRuns;
+import dev.regente.support.Bounds;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -121,6 +124,7 @@ class ReplicaMutantsTest {
     }
 
     @Test
+    @Sweep(weight = 2)
     void stormsBreakNothingWithAllRules() {
         for (String storm : RandomWorkload.ALL.keySet()) {
             for (long seed : Seeds.of(12, 400)) {
@@ -138,20 +142,19 @@ class ReplicaMutantsTest {
     }
 
     @Test
+    @Sweep
     void stormsRarelyExcuseTheLastLeader() {
         int[] seeds = Seeds.of(3, 100);
         int excused = 0;
         for (RandomWorkload storm : RandomWorkload.ALL.values()) {
             for (long seed : seeds) {
                 WorstCaseElectionSimulation election = new WorstCaseElectionSimulation(NODES, Set.of(), storm);
-                assertThat(runToEnd(election, storm, seed, 0))
-                        .as("seed %d", seed)
-                        .isEmpty();
+                SweptRuns.judge(runToEnd(election, storm, seed, 0), election.runEndNanos(), seed);
                 excused += election.isLastLeaderExcused() ? 1 : 0;
             }
         }
         System.out.println(excused + " of " + seeds.length * RandomWorkload.ALL.size() + " runs were excused");
-        assertThat(excused).isLessThanOrEqualTo(2 + seeds.length / 20);
+        Bounds.limitShare("excused", 1, excused, (long) seeds.length * RandomWorkload.ALL.size());
     }
 
     /** The late messages of this storm are too short to make a leader give up. */
@@ -159,13 +162,14 @@ class ReplicaMutantsTest {
     void lastLeaderThatCannotOpenItsTermViolatesProgress() {
         RandomWorkload storm = RandomWorkload.SLOW_DISKS;
 
-        assertThat(runToEnd(new WorstCaseElectionSimulation(NODES, Set.of(), storm), storm, 1, 1_200_000_000))
+        assertThat(runToEnd(new WorstCaseElectionSimulation(NODES, Set.of(), storm), storm, 1, 1_200_000_000)
+                        .violations())
                 .extracting(Violation::property)
                 .contains("Progress");
     }
 
     /** Runs with all checks, and drops the promises of the first {@code deafNanos} after the last token. */
-    private static List<Violation> runToEnd(
+    private static Simulation runToEnd(
             WorstCaseElectionSimulation election, RandomWorkload storm, long seed, long deafNanos) {
         Simulation simulation =
                 new Simulation(Conditions.calm(NODES).with(storm.network()), election, Choices.unrecorded(seed));
@@ -178,7 +182,7 @@ class ReplicaMutantsTest {
                 ? Interceptor.Verdict.DROP
                 : Interceptor.Verdict.PASS);
         simulation.run(election.runEndNanos());
-        return simulation.violations();
+        return simulation;
     }
 
     private static List<Violation> violations(Set<ReplicaRule> removed, RandomWorkload storm, long seed) {

@@ -6,6 +6,7 @@ import dev.regente.kit.FaultScenario;
 import dev.regente.kit.Observation;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import java.time.Duration;
@@ -31,10 +32,10 @@ class ReplicaProperties {
 
     @Property(tries = 20, seed = "1")
     void acknowledgedEntriesAreNotLostUnderRandomFaults(@ForAll("scenarios") FaultScenario scenario) {
-        scenario.check()
-                .cover(Observation.FAULT, 80)
-                .cover(Observation.LONG_PARTITION, 40)
-                .cover(Observation.CRASH_DURING_WRITE, 20);
+        SweptRuns.checkDrawn(new ReplicaSystem(), scenario::check)
+                .ifPresent(observed -> observed.cover(Observation.FAULT, 80)
+                        .cover(Observation.LONG_PARTITION, 40)
+                        .cover(Observation.CRASH_DURING_WRITE, 20));
     }
 
     @Provide
@@ -59,10 +60,11 @@ class ReplicaProperties {
     void manyShortDelaysRaiseNoFalseAlarm(@ForAll long seed) {
         Conditions.Network straggling =
                 new Conditions.Network(new Latency.Uniform(200_000, 2_000_000), 0, 0, 500_000, 100_000_000, true);
-        GeneratedRun.check(
+        SweptRuns.check(
                 new ReplicaSystem(),
                 SalesScenarios.replicas("short-messages", 3, seed)
-                        .with(straggling, Conditions.Clocks.PERFECT, Conditions.Storage.NORMAL));
+                        .with(straggling, Conditions.Clocks.PERFECT, Conditions.Storage.NORMAL),
+                GeneratedRun::check);
     }
 
     @Property(tries = 2, shrinking = ShrinkingMode.OFF)

@@ -7,11 +7,14 @@ import dev.regente.sales.replica.Position;
 import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.support.Bounds;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -51,10 +54,8 @@ class RestoredNodesTest {
             return simulation;
         }
 
-        List<Violation> runWithFaults(long seed) {
-            return new ScenarioRun(this, SalesScenarios.nodes(backups.length, seed, Choices.seeded(seed)))
-                    .run()
-                    .violations();
+        ScenarioRun.Outcome runWithFaults(long seed) {
+            return new ScenarioRun(this, SalesScenarios.nodes(backups.length, seed, Choices.seeded(seed))).run();
         }
 
         List<Violation> runWithoutFaults() {
@@ -106,6 +107,7 @@ class RestoredNodesTest {
             1.200 1.5 - 1.5 1.5   | [1]
             1.200 1.200 - - -     | [1, 2]
             """)
+    @Sweep
     void majorityWithOneBeginningServesAndLosesNothing(String row, String refused) {
         RestoredNodes nodes = new RestoredNodes(row);
         assertThat(nodes.runWithoutFaults()).isEmpty();
@@ -113,15 +115,19 @@ class RestoredNodesTest {
         int[] seeds = Seeds.of(2, 200);
         int waiting = 0;
         for (long seed : seeds) {
-            List<Violation> violations = nodes.runWithFaults(seed);
+            ScenarioRun.Outcome outcome = nodes.runWithFaults(seed);
             boolean waits =
                     nodes.listRefusedNodes().toString().equals(refused) && nodes.hasNoMajorityWithoutLateNodes();
-            assertThat(violations)
-                    .as("seed %s", seed)
-                    .allMatch(each -> waits && each.property().equals("Agreed"));
-            waiting += waits ? 1 : 0;
+            if (waits) {
+                assertThat(outcome.violations())
+                        .as("seed %s", seed)
+                        .allMatch(each -> each.property().equals("Agreed"));
+                waiting++;
+            } else {
+                SweptRuns.judge(nodes, outcome);
+            }
         }
-        assertThat(waiting).as("runs that wait for the operator").isLessThanOrEqualTo(seeds.length / 10);
+        Bounds.limitShare(row + " waits for the operator", 10, waiting, seeds.length);
     }
 
     @ParameterizedTest
@@ -129,16 +135,19 @@ class RestoredNodesTest {
     void nodeThatMissedTheFoundingWaitsBesideARefusedOne(String row, long seed) {
         RestoredNodes nodes = new RestoredNodes(row);
 
-        assertThat(nodes.runWithFaults(seed)).extracting(Violation::property).containsExactly("Agreed");
+        assertThat(nodes.runWithFaults(seed).violations())
+                .extracting(Violation::property)
+                .containsExactly("Agreed");
         assertThat(nodes.hasNoMajorityWithoutLateNodes()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.20 1.5 -", "1.5 1.6 1.7", "2.20 2.20 1.5 - -"})
+    @Sweep
     void nothingIsStoredWithoutSuchAMajority(String row) {
         RestoredNodes nodes = new RestoredNodes(row);
         for (long seed : Seeds.of(1, 50)) {
-            assertThat(nodes.runWithFaults(seed))
+            assertThat(nodes.runWithFaults(seed).violations())
                     .extracting(Violation::property)
                     .containsOnly("Agreed");
             SalesNodesSimulation run = nodes.simulation;

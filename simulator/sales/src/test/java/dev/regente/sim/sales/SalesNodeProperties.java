@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.kit.FaultScenario;
 import dev.regente.kit.Observation;
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import java.time.Duration;
@@ -22,11 +23,11 @@ class SalesNodeProperties {
 
     @Property(tries = 20, seed = "1")
     void noAcknowledgedSaleIsLostAndSalesResumeAfterFaults(@ForAll("scenarios") FaultScenario scenario) {
-        scenario.check()
-                .cover(Observation.FAULT, 80)
-                .cover(Observation.LONG_PARTITION, 50)
-                .cover(Observation.LEADER_CRASH, 40)
-                .cover(Observation.LEADER_CHANGE, 50);
+        SweptRuns.checkDrawn(new SalesNodeSystem(), scenario::check)
+                .ifPresent(observed -> observed.cover(Observation.FAULT, 80)
+                        .cover(Observation.LONG_PARTITION, 50)
+                        .cover(Observation.LEADER_CRASH, 40)
+                        .cover(Observation.LEADER_CHANGE, 50));
     }
 
     @Property(tries = 1, shrinking = ShrinkingMode.OFF)

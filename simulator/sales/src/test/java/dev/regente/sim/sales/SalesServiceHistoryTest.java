@@ -3,6 +3,7 @@ package dev.regente.sim.sales;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.core.Violation;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
@@ -10,6 +11,7 @@ import dev.regente.sim.sales.history.Outcome;
 import dev.regente.sim.sales.history.SalesHistory;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
@@ -41,6 +43,7 @@ class SalesServiceHistoryTest {
     }
 
     @Test
+    @Sweep(weight = 2)
     void historiesOfClientsAreLinearizable() {
         int runs = Seeds.of(USUAL, 400).length;
         long first = Seeds.first();
@@ -50,7 +53,10 @@ class SalesServiceHistoryTest {
         // runs are independent: the sums are the same in any order
         LongStream.range(first, first + runs).parallel().forEach(seed -> {
             Watched service = new Watched();
-            GeneratedRun.check(service, SalesScenarios.service(seed));
+            if (SweptRuns.check(service, SalesScenarios.service(seed), GeneratedRun::check)
+                    .isEmpty()) {
+                return;
+            }
             SalesHistory.Judgement judgement = service.clients.linearizabilityResult();
             assertThat(judgement.outcome())
                     .as("seed %s: %s", seed, judgement.faults())
@@ -62,7 +68,9 @@ class SalesServiceHistoryTest {
         System.out.printf(
                 "%d schedules: %d requests in the histories, %d of them answered, %d partial orders tried%n",
                 runs, requests.sum(), answers.sum(), tried.sum());
-        assertThat(answers.sum()).as("enough was asked to tell anything").isGreaterThan(100L * runs);
+        if (!Seeds.areNew()) {
+            assertThat(answers.sum()).as("enough was asked to tell anything").isGreaterThan(100L * runs);
+        }
     }
 
     /**

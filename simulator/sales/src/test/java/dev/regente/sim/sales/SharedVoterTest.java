@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.core.Choices;
-import dev.regente.sim.replay.GeneratedRun;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
 import dev.regente.support.SourceDefect;
+import dev.regente.support.Sweep;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +28,9 @@ class SharedVoterTest {
     /** Each rival renews once. A voter with a higher term can cause one more renewal before and after that. */
     private static final int MOST_RENEWALS = 4;
 
+    /** Rivals that renew this often stop only because the partition heals. */
+    private static final int ENDLESS_RENEWALS = 5 * MOST_RENEWALS;
+
     private static Scenario createScenario(int seed) {
         return ScenarioYaml.read("shared", """
                 name: two sales nodes share a voter
@@ -39,11 +44,13 @@ class SharedVoterTest {
                 seed:\s""" + seed);
     }
 
+    private record Renewals(int inARow, ScenarioRun.Outcome outcome) {}
+
     /** Returns the longest series of renewals. The workload also transfers leadership, which ends a series. */
-    private static int countRenewalsInARow(Scenario scenario) {
+    private static Renewals countRenewalsInARow(Scenario scenario) {
         AtomicInteger series = new AtomicInteger();
         AtomicInteger longest = new AtomicInteger();
-        new ScenarioRun(new SalesNodeSystem(), scenario)
+        ScenarioRun.Outcome outcome = new ScenarioRun(new SalesNodeSystem(), scenario)
                 .run(Choices.seeded(scenario.seed()), List.of((occurrence, world) -> {
                     for (Notice notice : occurrence.notices()) {
                         if (notice instanceof ElectionNotice.Revoked revoked) {
@@ -52,16 +59,21 @@ class SharedVoterTest {
                         }
                     }
                 }));
-        return longest.get();
+        return new Renewals(longest.get(), outcome);
     }
 
     @Test
+    @Sweep
     void oneCoordinatorRemains() {
         for (int seed : Seeds.of(10, 400)) {
-            GeneratedRun.check(new SalesNodeSystem(), createScenario(seed));
-            assertThat(countRenewalsInARow(createScenario(seed)))
-                    .as("seed %s", seed)
-                    .isLessThanOrEqualTo(MOST_RENEWALS);
+            Renewals renewals = countRenewalsInARow(createScenario(seed));
+            assertThat(renewals.inARow()).as("seed %s", seed).isLessThanOrEqualTo(ENDLESS_RENEWALS);
+            String miss = renewals.inARow() + " renewals in a row, failure: "
+                    + renewals.outcome().firstFailure();
+            boolean hasHeld =
+                    renewals.inARow() <= MOST_RENEWALS && renewals.outcome().held();
+            SweptRuns.judge(
+                    new SalesNodeSystem(), createScenario(seed), hasHeld ? Optional.empty() : Optional.of(miss));
         }
     }
 
@@ -72,9 +84,9 @@ class SharedVoterTest {
                 .and("confirmation/RoleChanges", "hasCampaignedAbove = true;", "")
                 .and("confirmation/LeadershipTransfers", "return !node.settings().isLeased();", "return false;");
         int longest = defect.run(() -> IntStream.rangeClosed(1, 10)
-                .map(seed -> countRenewalsInARow(createScenario(seed)))
+                .map(seed -> countRenewalsInARow(createScenario(seed)).inARow())
                 .max()
                 .orElseThrow());
-        assertThat(longest).isGreaterThan(5 * MOST_RENEWALS);
+        assertThat(longest).isGreaterThan(ENDLESS_RENEWALS);
     }
 }

@@ -2,15 +2,25 @@ package dev.regente.sim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.election.SweptRuns;
+import dev.regente.sim.replay.GeneratedRun;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.shrink.ScenarioSimplifier;
+import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leases never overlap when leaders and voters restart, and they do if a restarted voter does not wait. */
 @Tag("slow")
@@ -27,25 +37,34 @@ class LeasesAcrossRestartsTest extends CommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "renewal, [], 0", "renewal, [quarantine], 1",
-        "release, [], 0", "release, [quarantine], 1",
-        "incarnation, [], 0", "incarnation, [quarantine], 1",
-        "database, [], 0"
-    })
-    void sweep(String name, String without, int status) throws IOException {
-        String algorithms = name.equals("database") ? "database" : "bully,ring";
-        String seeds = seedsFor(status);
+    @CsvSource({"renewal, ''", "release, ''", "incarnation, ''", "database, ''", "rolling, 200ms", "rolling, 3s"})
+    @Sweep
+    void leasesNeverOverlap(String name, String restartLease) throws IOException {
+        Scenario written = ScenarioYaml.read(name, Files.readString(Path.of(scenario(name))));
+        for (String algorithm : name.equals("database") ? List.of(name) : List.of("bully", "ring")) {
+            List<String> settings = new ArrayList<>(List.of("cluster.algorithm=" + algorithm));
+            if (!restartLease.isEmpty()) {
+                settings.add("cluster.settings.restart-lease=" + restartLease);
+            }
+            Scenario scenario = ScenarioSimplifier.withSettings(written, settings);
+            for (int seed : Seeds.of(60, 200)) {
+                SweptRuns.check(new ElectionSystem(), scenario.withSeed(seed), GeneratedRun::check);
+            }
+        }
+    }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"renewal", "release", "incarnation"})
+    void sweepFindsAVoterThatDoesNotWait(String name) throws IOException {
         int result = sim(
                 "sweep",
                 scenario(name),
-                "--vary=cluster.algorithm=" + algorithms,
-                "--vary=cluster.without=" + without,
-                "--seeds=" + seeds,
+                "--vary=cluster.algorithm=bully,ring",
+                "--vary=cluster.without=[quarantine]",
+                "--seeds=1..60",
                 "--out=" + folder);
 
-        assertThat(result).as("%s%s", out, err).isEqualTo(status);
+        assertThat(result).as("%s%s", out, err).isEqualTo(1);
     }
 
     /** A voter has just restarted, and hears only a rival of the leader whose lease it has renewed. */
@@ -71,18 +90,18 @@ class LeasesAcrossRestartsTest extends CommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"200ms, [], 0", "3s, [], 0", "200ms, [shorter-lease], 1", "3s, [shorter-lease], 1"})
-    void sweepOfARollingChange(String lease, String without, int status) throws IOException {
+    @ValueSource(strings = {"200ms", "3s"})
+    void sweepFindsAnOverlapInARollingChange(String lease) throws IOException {
         int result = sim(
                 "sweep",
                 scenario("rolling"),
                 "--vary=cluster.algorithm=bully,ring",
                 "--vary=cluster.settings.restart-lease=" + lease,
-                "--vary=cluster.without=" + without,
-                "--seeds=" + seedsFor(status),
+                "--vary=cluster.without=[shorter-lease]",
+                "--seeds=1..60",
                 "--out=" + folder);
 
-        assertThat(result).as("%s%s", out, err).isEqualTo(status);
+        assertThat(result).as("%s%s", out, err).isEqualTo(1);
     }
 
     /** A voter has restarted with a shorter lease: a moment ago, or so long ago that its quarantine is over. */
@@ -110,11 +129,5 @@ class LeasesAcrossRestartsTest extends CommandTest {
 
         assertThat(result).as("%s%s", out, err).isEqualTo(status);
         assertThat(out.toString()).contains(verdict);
-    }
-
-    /** A sweep that must find a violation keeps the seeds that are known to find it. */
-    private static String seedsFor(int status) {
-        int[] seeds = Seeds.of(60, 200);
-        return status == 0 ? seeds[0] + ".." + seeds[seeds.length - 1] : "1..60";
     }
 }

@@ -2,9 +2,10 @@ package dev.regente.sim.leasestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.support.Bounds;
 import dev.regente.support.Seeds;
 import dev.regente.support.SourceDefect;
-import java.util.ArrayList;
+import dev.regente.support.Sweep;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * lose commits.
  */
 class LeaseStoreViewsTest {
-    private static final int[] SEEDS = Seeds.of(150, 10_000);
 
     /** An instance follows the row's holder whether or not the row has changed, and does not poll while it waits. */
     private static final SourceDefect MISREADS_ROW = SourceDefect.of(
@@ -44,20 +44,27 @@ class LeaseStoreViewsTest {
                     "false");
 
     @Test
+    @Sweep(weight = 2)
     void everyInstanceKnowsWhoLeads() {
-        List<String> misses = new ArrayList<>();
+        int[] seeds = Seeds.of(150, 10_000);
         Map<String, Integer> counts = new TreeMap<>();
-        for (int seed : SEEDS) {
+        for (int seed : seeds) {
             Verdict verdict = StoreRun.judge(seed);
+            assertThat(verdict.failures)
+                    .as("seed %d with %s", seed, verdict.traits)
+                    .isEmpty();
+            Bounds.countRun();
             if (!verdict.misses.isEmpty()) {
-                misses.add("seed " + seed + ": " + verdict.misses + " with " + verdict.traits);
+                Bounds.miss(seed, verdict.misses + " with " + verdict.traits, Map.of());
             }
             verdict.traits.forEach(trait -> counts.merge(trait, 1, Integer::sum));
         }
-        System.out.println(SEEDS.length + " runs: " + counts);
+        System.out.println(seeds.length + " runs: " + counts);
 
-        assertThat(misses).isEmpty();
-        assertThat(counts.get("rest")).isGreaterThan(SEEDS.length * 9 / 10);
+        if (Seeds.areNew()) {
+            return;
+        }
+        assertThat(counts.get("rest")).isGreaterThan(seeds.length * 9 / 10);
         for (String trait : List.of(
                 "ALL connections",
                 "NONE connections",
@@ -72,7 +79,7 @@ class LeaseStoreViewsTest {
                 "failover after KILL",
                 "failover after STOP",
                 "failover after TRANSFER")) {
-            assertThat(counts.getOrDefault(trait, 0)).as("runs with %s", trait).isGreaterThan(SEEDS.length / 50);
+            assertThat(counts.getOrDefault(trait, 0)).as("runs with %s", trait).isGreaterThan(seeds.length / 50);
         }
     }
 
@@ -88,8 +95,16 @@ class LeaseStoreViewsTest {
     }
 
     @Test
-    void storeThatNeverAnswersMissesTheBoundOfL1() {
-        assertThat(StoreRun.judgeWithDeafStore(1).misses).contains("L1: no leader");
+    void storeThatNeverAnswersFailsL1() {
+        assertThat(StoreRun.judgeWithDeafStore(1, 1_000).failures).contains("L1: no leader");
+    }
+
+    @Test
+    void storeThatAnswersLateOnlyMissesTheBoundOfL1() {
+        Verdict verdict = StoreRun.judgeWithDeafStore(1, 2);
+
+        assertThat(verdict.failures).isEmpty();
+        assertThat(verdict.misses).contains("L1: a late leader");
     }
 
     @ParameterizedTest

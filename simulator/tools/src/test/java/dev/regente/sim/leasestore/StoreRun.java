@@ -22,6 +22,9 @@ import java.util.List;
 
 /** One run of a {@link Deployment}, in four phases: faults, the wait for a leader, the end of that leader, and rest. */
 final class StoreRun implements Program {
+    /** After this multiple of a bound, the run counts as one that never recovers. */
+    static final int PATIENCE = 10;
+
     private final Verdict verdict = new Verdict();
     private final Draw draw;
     private final Deployment deployment;
@@ -46,19 +49,26 @@ final class StoreRun implements Program {
         return new StoreRun(seed).judge();
     }
 
-    /** Plants a defect that the bounds do not know of: no request reaches the store. */
-    static Verdict judgeWithDeafStore(long seed) {
+    /** Plants a defect that the bounds do not know of: no request reaches the store for this multiple of the bound of L1. */
+    static Verdict judgeWithDeafStore(long seed, int bounds) {
         StoreRun run = new StoreRun(seed);
+        long deafNanos = bounds * run.boundOfL1(List.of());
         run.simulation.intercept((from, to, type, message) ->
-                to.equals(run.deployment.store) ? Interceptor.Verdict.DROP : Interceptor.Verdict.PASS);
+                to.equals(run.deployment.store) && run.simulation.now() < run.faults.endNanos + deafNanos
+                        ? Interceptor.Verdict.delay(run.faults.endNanos + deafNanos - run.simulation.now())
+                        : Interceptor.Verdict.PASS);
         return run.judge();
     }
 
     private Verdict judge() {
         verdict.traits.addAll(deployment.traits());
         runPhases();
+        if (views.hasUnawareInstance()) {
+            runFor(PATIENCE * boundOfL1(deployment.instances));
+            verdict.demand(!views.hasUnawareInstance(), "an instance never names the leader");
+        }
         views.endTiming();
-        simulation.violations().forEach(each -> verdict.misses.add("violation: " + each));
+        simulation.violations().forEach(each -> verdict.failures.add("violation: " + each));
         return verdict;
     }
 
@@ -153,9 +163,11 @@ final class StoreRun implements Program {
     }
 
     private boolean awaitLeaderAbove(long token, List<Instance> candidates) {
-        long deadline = simulation.now() + boundOfL1(candidates);
-        boolean isElected = stepUntilLeaderAbove(token, deadline);
+        long began = simulation.now();
+        long bound = boundOfL1(candidates);
+        boolean isElected = stepUntilLeaderAbove(token, began + PATIENCE * bound);
         verdict.demand(isElected, "L1: no leader");
+        verdict.demandInTime(!isElected || simulation.now() - began <= bound, "L1: a late leader");
         return isElected;
     }
 
@@ -285,7 +297,12 @@ final class StoreRun implements Program {
         runFor(window);
         views.observe();
         if (views.leader == null || views.changes > changes) {
-            verdict.misses.add("the leader or a view changes at rest");
+            verdict.demandInTime(false, "the leader or a view changes at rest");
+            runFor(PATIENCE * window);
+            long later = views.changes;
+            runFor(PATIENCE * window);
+            views.observe();
+            verdict.demand(views.leader != null && views.changes == later, "the cluster never comes to rest");
             return;
         }
         verdict.traits.add("rest");

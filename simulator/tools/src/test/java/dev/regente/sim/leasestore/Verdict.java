@@ -5,7 +5,10 @@ import java.util.List;
 
 /** What one run has shown. */
 final class Verdict {
-    /** The guarantees that the run has broken. */
+    /** What has broken safety, or has not come right even long after its bound. */
+    final List<String> failures = new ArrayList<>();
+
+    /** The bounds of the guarantees that the run has missed before it recovered. */
     final List<String> misses = new ArrayList<>();
     /** The usual times and numbers of requests that it has exceeded. Their formulas are tight, so only fixed seeds judge them. */
     final List<String> tightMisses = new ArrayList<>();
@@ -14,7 +17,13 @@ final class Verdict {
     /** Whether something took longer than it would without the limit of the manual that applied to it. */
     boolean hasUsedLimit;
 
-    void demand(boolean holds, String miss) {
+    void demand(boolean holds, String failure) {
+        if (!holds) {
+            failures.add(failure);
+        }
+    }
+
+    void demandInTime(boolean holds, String miss) {
         if (!holds) {
             misses.add(miss);
         }
@@ -37,7 +46,8 @@ final class Verdict {
     }
 
     List<String> listAllMisses() {
-        List<String> all = new ArrayList<>(misses);
+        List<String> all = new ArrayList<>(failures);
+        all.addAll(misses);
         all.addAll(tightMisses);
         return all;
     }

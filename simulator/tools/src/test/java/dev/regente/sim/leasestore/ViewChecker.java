@@ -156,6 +156,11 @@ final class ViewChecker implements Checker {
         leader = newest;
     }
 
+    /** Returns whether an instance has not yet learnt of the leader. */
+    boolean hasUnawareInstance() {
+        return !unawareSince.isEmpty();
+    }
+
     /** Judges the instances that are still unaware of the leader. */
     void endTiming() {
         deployment.instances.forEach(this::judgeDelay);
@@ -176,7 +181,8 @@ final class ViewChecker implements Checker {
         String what = instance.id + " names the leader";
         verdict.demandTight(took, bound, bound + (lacksHeartbeats ? withDrift(poll) : 0), what);
         // The guarantee allows twice the time, whether or not the instance has had heartbeats.
-        verdict.demand(took <= 2 * bound, Verdict.describeDelay(what, took, 2 * bound));
+        verdict.demandInTime(took <= 2 * bound, Verdict.describeDelay(what, took, 2 * bound));
+        verdict.demand(took <= StoreRun.PATIENCE * bound, Verdict.describeDelay(what, took, 2 * bound));
     }
 
     private Instance findLeader() {

@@ -7,10 +7,12 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.election.ElectionScenarios;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.election.NominationAlgorithm;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -47,34 +49,39 @@ class ElectionSweepTest {
 
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("clusters")
+    @Sweep(weight = 4)
     void promisesHoldForEverySeed(NominationAlgorithm algorithm, String safety, int nodes) {
         checkSeeds(nodes, 20, seed -> ElectionScenarios.draw(algorithm, safety, nodes, seed, Choices.seeded(seed)));
     }
 
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("clusters")
+    @Sweep(weight = 4)
     void promisesHoldUnderEveryKindOfFault(NominationAlgorithm algorithm, String safety, int nodes) {
         checkSeeds(nodes, 5, seed -> ElectionScenarios.swarm(algorithm, safety, nodes, seed, Choices.seeded(seed)));
     }
 
     @ParameterizedTest(name = "{0} {1} n={2}")
     @MethodSource("smallClusters")
+    @Sweep(weight = 4)
     void promisesHoldWhileTheMembersChange(NominationAlgorithm algorithm, String safety, int nodes) {
         checkSeeds(nodes, 5, seed -> ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed));
     }
 
-    /** New seeds only print their times, so that a rare slow failover is seen. The figures of 0.14.0 are of the seeds 1 to 1000. */
+    /** The figures of 0.14.0 are of the seeds 1 to 1000. */
     @ParameterizedTest
     @CsvSource({"bully, tokens, 452, 866", "bully, leased, 525, 881", "ring, tokens, 453, 920", "ring, leased, 525, 920"
     })
     void failoversTakeAsLongAsBefore(String algorithm, String safety, long medianMillis, long p99Millis) {
         Failovers before = new Failovers(medianMillis, p99Millis);
-        Failovers now = Failovers.measure(algorithm, safety, Seeds.of(200, 1_000));
+        Failovers now = Failovers.measure(
+                algorithm,
+                safety,
+                IntStream.rangeClosed(1, Boolean.getBoolean("regente.long") ? 1_000 : 200)
+                        .toArray());
         System.out.println("Failovers of " + algorithm + " at " + safety + ": " + now + "; with 0.14.0: " + before);
-        if (!Seeds.areNew()) {
-            assertThat(now.medianMillis()).isLessThan(medianMillis * 11 / 10);
-            assertThat(now.p99Millis()).isLessThan(p99Millis * 3 / 2);
-        }
+        assertThat(now.medianMillis()).isLessThan(medianMillis * 11 / 10);
+        assertThat(now.p99Millis()).isLessThan(p99Millis * 3 / 2);
     }
 
     /** In these runs a leader resigns in favour of a node that a voter does not have among its members. */
@@ -120,10 +127,13 @@ class ElectionSweepTest {
         long events = IntStream.of(seeds)
                 .asLongStream()
                 .parallel()
-                .map(seed -> GeneratedRun.check(new ElectionSystem(), scenarios.apply(seed))
-                        .events())
+                .map(seed -> SweptRuns.check(new ElectionSystem(), scenarios.apply(seed), GeneratedRun::check)
+                        .map(ScenarioRun.Outcome::events)
+                        .orElse(0L))
                 .sum();
-        assertThat(events).as("something happened in these runs").isGreaterThan(100L * seeds.length);
+        if (!Seeds.areNew()) {
+            assertThat(events).as("something happened in these runs").isGreaterThan(100L * seeds.length);
+        }
     }
 
     @ParameterizedTest(name = "{0} {1} n={2}")

@@ -11,6 +11,7 @@ import dev.regente.sim.election.ElectionScenarios;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.election.LeaseStoreElectionProgram;
 import dev.regente.sim.election.NominationAlgorithm;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.ScenarioRun;
@@ -20,6 +21,7 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -37,19 +39,27 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("slow")
 class RegisterSweepTest {
-    private static final int[] SEEDS = Seeds.of(20, 2_000);
+    private static int[] drawSeeds() {
+        return Seeds.of(20, 2_000);
+    }
 
     @ParameterizedTest(name = "{0}, candidates: {1}")
     @CsvSource({"tokens, 1", "tokens, 2", "tokens, 3", "tokens, 8", "leased, 1", "leased, 2", "leased, 3", "leased, 8"})
+    @Sweep(weight = 2)
     void promisesHoldForEverySeed(String safety, int candidates) {
-        long events = IntStream.of(SEEDS)
+        long events = IntStream.of(drawSeeds())
                 .asLongStream()
                 .parallel()
-                .map(seed -> GeneratedRun.check(
-                                new ElectionSystem(), ElectionScenarios.database(safety, candidates, seed))
-                        .events())
+                .map(seed -> SweptRuns.check(
+                                new ElectionSystem(),
+                                ElectionScenarios.database(safety, candidates, seed),
+                                GeneratedRun::check)
+                        .map(ScenarioRun.Outcome::events)
+                        .orElse(0L))
                 .sum();
-        assertThat(events).as("something happened in these runs").isGreaterThan(50L * SEEDS.length);
+        if (!Seeds.areNew()) {
+            assertThat(events).as("something happened in these runs").isGreaterThan(50L * drawSeeds().length);
+        }
     }
 
     @ParameterizedTest
@@ -77,14 +87,15 @@ class RegisterSweepTest {
 
     @ParameterizedTest
     @CsvSource({"tokens", "leased"})
+    @Sweep
     void promisesHoldWhileTheRecordIsDeleted(String safety) {
-        for (long seed : SEEDS) {
+        for (long seed : drawSeeds()) {
             Scenario scenario = ElectionScenarios.database(safety, 3, seed);
             List<Fault> faults = new ArrayList<>(scenario.faults());
             new SplittableRandom(seed)
                     .longs(4, 0, 10_000_000_000L)
                     .forEach(at -> faults.add(new Fault.DeleteRecord(at, Target.of(NodeId.of(4)))));
-            GeneratedRun.check(new ElectionSystem(), scenario.withFaults(faults));
+            SweptRuns.check(new ElectionSystem(), scenario.withFaults(faults), GeneratedRun::check);
         }
     }
 
@@ -154,8 +165,9 @@ class RegisterSweepTest {
     /** L1 up to its edge: every answer takes the same share of the lease, and every other seed draws a quarter of it. */
     @ParameterizedTest
     @CsvSource({"tokens, 1", "tokens, 3", "leased, 1", "leased, 3"})
+    @Sweep
     void steadilySlowDatabaseElectsAndReplacesALeader(String safety, int candidates) {
-        for (long seed : SEEDS) {
+        for (long seed : drawSeeds()) {
             SplittableRandom random = new SplittableRandom(seed);
             long lease = 8 * random.nextLong(125, 2_500);
             long answer = seed % 2 == 0 ? lease / 4 : random.nextLong(lease / 4);
@@ -171,7 +183,9 @@ class RegisterSweepTest {
                     storage: { sync: %dms }
                     faults: [{ at: %dms, crash: leader, for: 1s }]
                     """.formatted(seed, 2 * calm, safety, candidates + 1, lease, oneWay, answer - 2 * oneWay, calm));
-            assertThat(outcome.violations()).as("seed %d", seed).isEmpty();
+            if (!SweptRuns.judge(new ElectionSystem(), outcome)) {
+                continue;
+            }
             assertThat(outcome.findings()).as("seed %d", seed).isEmpty();
             assertThat(outcome.report().get("timeToElectMillis"))
                     .as("seed %d", seed)

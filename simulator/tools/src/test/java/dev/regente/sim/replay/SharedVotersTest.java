@@ -3,11 +3,14 @@ package dev.regente.sim.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
 import dev.regente.support.SourceDefect;
+import dev.regente.support.Sweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -61,10 +64,12 @@ class SharedVotersTest {
 
     @ParameterizedTest
     @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})
+    @Sweep
     void oneLeaderRemains(String algorithm, String safety) {
         IntStream.of(Seeds.of(100, 2_000))
                 .parallel()
-                .forEach(seed -> GeneratedRun.check(drawReturn(algorithm, safety, seed)));
+                .forEach(seed -> SweptRuns.check(
+                        new ElectionSystem(), drawReturn(algorithm, safety, seed), GeneratedRun::check));
     }
 
     /** The highest node returns, and takes over from a node that all reach. Some of the others cannot hear it, or cannot answer. */
@@ -98,10 +103,12 @@ class SharedVotersTest {
 
     @ParameterizedTest
     @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})
+    @Sweep
     void preferredLeaderIsNotDeposedAgainAndAgain(String algorithm, String safety) {
         IntStream.of(Seeds.of(15, 500))
                 .parallel()
-                .forEach(seed -> GeneratedRun.check(drawTakeover(algorithm, safety, seed)));
+                .forEach(seed -> SweptRuns.check(
+                        new ElectionSystem(), drawTakeover(algorithm, safety, seed), GeneratedRun::check));
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.election.ElectionScenarios;
 import dev.regente.sim.election.NominationAlgorithm;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Assumption;
@@ -14,6 +15,7 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +30,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The guarantees hold although nodes wait for better ones: when those cannot win, on slow links, and beside nodes that do not wait. */
 @Tag("slow")
 class StaggerLivenessTest {
-    private static final int[] SEEDS = Seeds.of(12, 200);
+    private static int[] drawSeeds() {
+        return Seeds.of(12, 200);
+    }
 
     /** What keeps the best nodes from winning. Their connections stay open, so the others wait for them. */
     private enum Obstacle {
@@ -40,8 +44,9 @@ class StaggerLivenessTest {
 
     @ParameterizedTest
     @CsvSource({"BULLY, tokens", "BULLY, leased", "RING, tokens", "RING, leased"})
+    @Sweep
     void leaderIsReplacedOnSlowLinksWhenTheBestNodesCannotWin(NominationAlgorithm algorithm, String safety) {
-        IntStream.of(SEEDS).asLongStream().parallel().forEach(seed -> {
+        IntStream.of(drawSeeds()).asLongStream().parallel().forEach(seed -> {
             Choices.Stream draw = Choices.seeded(seed).stream("obstacle");
             Obstacle obstacle = Obstacle.values()[(int) (seed % Obstacle.values().length)];
             int nodes = List.of(5, 7, 11, 15).get(draw.choose(4));
@@ -81,8 +86,9 @@ class StaggerLivenessTest {
 
     @ParameterizedTest
     @CsvSource({"BULLY, tokens", "BULLY, leased", "RING, tokens", "RING, leased"})
+    @Sweep
     void guaranteesHoldWithPrioritiesAndNodesThatDoNotWait(NominationAlgorithm algorithm, String safety) {
-        IntStream.of(SEEDS).asLongStream().parallel().forEach(seed -> {
+        IntStream.of(drawSeeds()).asLongStream().parallel().forEach(seed -> {
             Choices.Stream draw = Choices.seeded(seed).stream("mixed");
             int nodes = List.of(4, 5, 7).get(draw.choose(3));
             int waiting = draw.choose(1 << 8);
@@ -91,7 +97,10 @@ class StaggerLivenessTest {
                     .withStagger(node -> ((waiting >> node.number()) & 1) == 1)
                     .withPriority(node -> (preferred >> node.number()) & 1);
             SteadyScenarios.check(mixed, SteadyScenarios.draw(algorithm, safety, seed));
-            GeneratedRun.check(mixed, ElectionScenarios.draw(algorithm, safety, nodes, seed, Choices.seeded(seed)));
+            SweptRuns.check(
+                    mixed,
+                    ElectionScenarios.draw(algorithm, safety, nodes, seed, Choices.seeded(seed)),
+                    GeneratedRun::check);
         });
     }
 

@@ -9,6 +9,7 @@ import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Seeds;
+import dev.regente.support.Sweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SteadyLatencyTest {
     @ParameterizedTest
     @EnumSource(names = "RANDOM", mode = EnumSource.Mode.EXCLUDE)
+    @Sweep
     void leaderIsElectedAndReplaced(NominationAlgorithm algorithm) {
         for (long seed : Seeds.of(50, 400)) {
             SteadyScenarios.check(SteadyScenarios.draw(algorithm, "tokens", seed));
@@ -56,6 +58,7 @@ class SteadyLatencyTest {
      */
     @ParameterizedTest
     @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})
+    @Sweep
     void rivalsStopDefeatingEachOtherWhenRoundTripsNearlyFillTheTimeout(String algorithm, String safety) {
         for (int nodes : List.of(3, 4, 5, 6)) {
             for (String latency : List.of("140ms", "200ms", "229ms")) {

@@ -8,7 +8,7 @@ import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.election.NominationAlgorithm;
-import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.election.SweptRuns;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.FaultSchedules;
@@ -96,10 +96,13 @@ final class SteadyScenarios {
 
     /** The same for another system. */
     static void check(SystemUnderTest system, Scenario scenario) {
-        ScenarioRun.Outcome outcome = GeneratedRun.check(system, scenario);
-        assertThat(outcome.findings())
-                .as(scenario.name())
-                .noneMatch(finding -> finding.detail().contains("outside the assumptions"));
-        assertThat(outcome.report().get("electedAtMillis")).as(scenario.name()).isNotNull();
+        SweptRuns.check(system, scenario, GeneratedRun::check).ifPresent(outcome -> {
+            assertThat(outcome.findings())
+                    .as(scenario.name())
+                    .noneMatch(finding -> finding.detail().contains("outside the assumptions"));
+            assertThat(outcome.report().get("electedAtMillis"))
+                    .as(scenario.name())
+                    .isNotNull();
+        });
     }
 }

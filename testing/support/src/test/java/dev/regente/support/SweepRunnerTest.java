@@ -1,0 +1,133 @@
+package dev.regente.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.statistics.Statistics;
+import net.jqwik.api.statistics.StatisticsReport;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The nested classes fail on purpose. Only these tests run them. */
+class SweepRunnerTest {
+    private static final List<Long> DRAWN = new CopyOnWriteArrayList<>();
+
+    static class FailsInRoundFour {
+        @Test
+        @Sweep
+        void sweep() {
+            DRAWN.add((long) Seeds.first());
+            assertThat(DRAWN).hasSizeLessThan(4);
+        }
+
+        @Test
+        void noSweep() {
+            throw new IllegalStateException("this method draws no seeds");
+        }
+    }
+
+    @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+    static class LacksCoverage {
+        @Property(tries = 1, seed = "1", edgeCases = EdgeCasesMode.NONE)
+        void property(@ForAll long number) {
+            DRAWN.add(number);
+            Statistics.collect(false);
+            Statistics.coverage(tries -> tries.check(true).count(count -> count > 0));
+        }
+    }
+
+    @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+    static class LacksCoverageAndIsFalse {
+        @Property(tries = 1, seed = "1")
+        void property(@ForAll boolean any) {
+            Statistics.collect(false);
+            Statistics.coverage(tries -> tries.check(true).count(count -> count > 0));
+            throw new AssertionError("falsified");
+        }
+    }
+
+    static class ExcusesAll {
+        @Property(tries = 50, seed = "1")
+        void property(@ForAll long any) {
+            Bounds.limitShare("excused", 3, 1, 1);
+        }
+    }
+
+    static class Weighted {
+        @Test
+        @Sweep(weight = 2)
+        void heavy() {}
+
+        @Test
+        @Sweep
+        void light() {}
+
+        @Test
+        @Sweep
+        void lightToo() {}
+    }
+
+    @BeforeEach
+    void forgetSeeds() {
+        DRAWN.clear();
+    }
+
+    private static SweepRunner createRunner(Class<?> type) {
+        return new SweepRunner(new ArrayList<>(TimedSweep.findIn(type)), 5);
+    }
+
+    private static Optional<String> run(Class<?> type, int rounds) {
+        AtomicInteger begun = new AtomicInteger();
+        return createRunner(type).runWhile(() -> begun.incrementAndGet() <= rounds);
+    }
+
+    @Test
+    void firstFailureEndsTheSweepsAndItsCommandRepeatsTheSameRounds() {
+        String failure = run(FailsInRoundFour.class, 1_000).orElseThrow();
+        List<Long> seeds = List.copyOf(DRAWN);
+        DRAWN.clear();
+
+        String rounds = "FailsInRoundFour#sweep:" + seeds.size();
+        assertThat(seeds).hasSize(4).doesNotHaveDuplicates();
+        assertThat(failure).endsWith(".ci/sweeps --seed 5 --repeat '" + rounds + "'");
+        assertThat(createRunner(FailsInRoundFour.class).repeat(rounds)).contains(failure);
+        assertThat(DRAWN).isEqualTo(seeds);
+    }
+
+    @Test
+    void propertyGetsNewSeedsWhoseCoverageIsNotJudged() {
+        assertThat(run(LacksCoverage.class, 5)).isEmpty();
+        assertThat(DRAWN.stream().distinct()).hasSizeGreaterThan(3);
+    }
+
+    @Test
+    void propertyFailsForATryOrARate() {
+        assertThat(run(LacksCoverageAndIsFalse.class, 1).orElseThrow()).contains("falsified");
+        assertThat(run(ExcusesAll.class, 1).orElseThrow()).contains("which chance does not explain");
+    }
+
+    @Test
+    void eachSweepGetsATurnBeforeAnyGetsASecond() {
+        List<TimedSweep> sweeps = TimedSweep.findIn(Weighted.class);
+        AtomicInteger begun = new AtomicInteger();
+
+        new SweepRunner(sweeps, 5).runWhile(() -> begun.incrementAndGet() <= 3);
+
+        assertThat(sweeps).extracting(TimedSweep::rounds).containsExactly(1, 1, 1);
+    }
+
+    @Test
+    void sweepsAreDividedAmongTheJvmsByWeight() {
+        List<List<TimedSweep>> parts = SweepRunner.divide(TimedSweep.findIn(Weighted.class), 2, 5);
+
+        assertThat(parts.get(0)).extracting(TimedSweep::name).containsExactly("Weighted#heavy");
+        assertThat(parts.get(1)).hasSize(2);
+    }
+}
