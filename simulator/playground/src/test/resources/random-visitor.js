@@ -75,7 +75,7 @@ window.randomVisitor = (() => {
           if (String(ids(why.voters)) !== voters) [voters, changedAt] = [String(ids(why.voters)), event.at / 1e6];
         }
       }
-      return voters === String(ids(list)) && time - changedAt < Math.max(1000, 8 * film.usual);
+      return voters === String(ids(list)) && time - changedAt < Math.max(1000, 8 * film.usualAt(time));
     };
     const claims = [
       [/^Node (\d+) leads$/, id => node(id).leads],
@@ -95,7 +95,7 @@ window.randomVisitor = (() => {
       [/majority/, () => !film.database],
       [/undefined|NaN|null|quarantine|has a majority|[{}]/, () => false],
     ];
-    const thoughts = film.thoughts.at(time, page.nodesAt(time), film.usual).map(each => each.id + ": " + each.text);
+    const thoughts = film.thoughtsAt(time, page.nodesAt(time)).map(each => each.id + ": " + each.text);
     for (const said of [text("says"), text("why"), text("tries"), text("rule"), ...thoughts, ...all("#stage [data-node] span").map(each => each.textContent)]) {
       for (const [sentence, holds] of claims) {
         const match = sentence.exec(said);

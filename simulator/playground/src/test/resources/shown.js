@@ -8,7 +8,9 @@ window.shown = (() => {
     return {
       title: text("h1"), settings: settings("#setup"), rule: text("#rule"), legend: text("#legend"), says: text("#says"), said: text("#said"),
       links: String(stage.links()), cuts: JSON.stringify(stage.picture.cuts), isChallenge: !!page.run.challenge,
-      marks: all("#stage [data-node]").map(node => node.className + " " + node.textContent),
+      // Where a thought stands, and whether it has room, depends on the window: "thinks" marks a node with one below it.
+      marks: all("#stage [data-node]").map(node => [...node.classList].filter(mark => mark !== "thinks") + " " + node.textContent),
+      thoughts: [...page.bubbles.bubbles].map(([id, bubble]) => id + ": " + bubble.textContent).sort(),
       arcs: stage.picture.nodes.map(node => JSON.stringify(node.arcs ?? [])),
       result: page.nodesAt(Math.min(time + 2000, film.end)).map(node => node.note),
     };

@@ -32,7 +32,7 @@ import org.openqa.selenium.logging.LogType;
 
 /**
  * Drives the installed Chromium in headless mode. All tests in a JVM share one browser, because starting it takes longer
- * than most tests. Each test begins with {@link #startFreshSession}. Tests that use it have the tag {@code browser}.
+ * than most tests. Each test begins with {@link #startFreshSession} or {@link #resumeSession}. Tests that use it have the tag {@code browser}.
  */
 public final class Browser {
     static final Duration LIMIT = Duration.ofMinutes(5);
@@ -60,6 +60,7 @@ public final class Browser {
     private final ChromeDriver driver;
     private final Set<String> visited = new HashSet<>();
     private List<String> ignoredErrors = List.of();
+    private boolean changesPages;
 
     private Browser(String language) {
         driver = ChromiumLauncher.start(language);
@@ -88,12 +89,32 @@ public final class Browser {
         return browser;
     }
 
+    /**
+     * Like {@link #startFreshSession}, but keeps the page of the last test if it is in the only tab and the JavaScript
+     * expression {@code isReusable} is true on it. This is for pages that take long to load.
+     */
+    public static synchronized Browser resumeSession(String language, String isReusable) {
+        Browser browser = SHARED.computeIfAbsent(language, Browser::new);
+        if (browser.changesPages
+                || browser.driver.getWindowHandles().size() > 1
+                || !Boolean.TRUE.equals(browser.evaluate(isReusable))) {
+            browser.replaceTabs();
+        }
+        browser.resetSettings();
+        return browser;
+    }
+
     /** Closes all pages, because an animation on a page would take processor time from tests that need no browser. */
     static synchronized void closePages() {
         SHARED.values().forEach(Browser::reset);
     }
 
     private void reset() {
+        replaceTabs();
+        resetSettings();
+    }
+
+    private void replaceTabs() {
         Set<String> old = driver.getWindowHandles();
         driver.switchTo().newWindow(WindowType.TAB);
         String fresh = driver.getWindowHandle();
@@ -102,7 +123,11 @@ public final class Browser {
             driver.close();
         }
         driver.switchTo().window(fresh);
-        // clear the storage only after closing the tabs, because an open page could write to it again
+        changesPages = false;
+    }
+
+    private void resetSettings() {
+        // clear the storage only after closing the tabs, because a running page could write to it again
         for (String origin : visited) {
             driver.executeCdpCommand("Storage.clearDataForOrigin", Map.of("origin", origin, "storageTypes", "all"));
         }
@@ -176,6 +201,7 @@ public final class Browser {
 
     /** Makes every page that the current tab opens from now on run the given JavaScript before its own scripts. */
     public void runBeforeEachPage(String script) {
+        changesPages = true;
         driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
     }
 

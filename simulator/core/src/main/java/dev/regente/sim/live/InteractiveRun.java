@@ -3,36 +3,39 @@ package dev.regente.sim.live;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.Violation;
+import dev.regente.sim.live.Execution.Position;
 import dev.regente.sim.run.Move;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
-import dev.regente.sim.trace.RunTraceWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * An interactive simulation in which the user chooses what happens next, for example that a message is lost. Each such
  * intervention is called a {@link Move}. The user can also go back to any earlier event and continue differently. Going
  * back replays the run from the start, which reproduces it exactly because the simulation is deterministic. This class
  * is not thread-safe.
+ *
+ * <p>Writing the trace takes several times as long as the simulation itself. So a caller that already has the trace of
+ * the first events passes their number as {@code skip}, and gets a trace that begins after them.
  */
 public final class InteractiveRun {
     /** The maximum number of events in an interactive run. For longer runs, use the command {@code sim run}. */
     private static final long MAX_EVENTS = 20_000;
 
     private static final long MAX_BRIEF_EVENTS = 200_000;
-    private static final int MAX_HASHED_NODES = 20;
 
     private final Scenario scenario;
     private final ScenarioRun runs;
     private final Supplier<Choices> choices;
     private final boolean brief;
     private final long maxEvents;
-    private final Deque<RunPosition> undoStack = new ArrayDeque<>();
+    private final Deque<Position> undoStack = new ArrayDeque<>();
     /** The execution of the scenario that the user currently sees. */
     private Execution execution;
     /**
@@ -44,62 +47,7 @@ public final class InteractiveRun {
     private int restarts;
     private ScenarioRun.Outcome outcome;
 
-    /** A position in the run, given by the number of events so far and the moves that the user has made up to there. */
-    private record RunPosition(long events, List<Move> moves) {}
-
-    /** One execution of the scenario, with its trace and the user's moves. */
-    private final class Execution {
-        final ScenarioRun.Begun begun = runs.begin(choices.get(), !brief);
-        final Simulation simulation = begun.simulation();
-        final StringBuilder lines = new StringBuilder();
-        final RunTraceWriter trace =
-                new RunTraceWriter(null, line -> lines.append(line).append('\n'), scenario).withTimers();
-        /** The moves so far. */
-        final List<Move> moves = new ArrayList<>();
-
-        Execution() {
-            simulation.watch(brief ? trace.withoutStates() : trace);
-        }
-
-        boolean step() {
-            return simulation.events() < maxEvents && simulation.step(scenario.untilNanos());
-        }
-
-        /**
-         * Returns whether this execution can still reach the point: it has not passed the point, and its moves are a
-         * prefix of the point's moves.
-         */
-        boolean canReach(RunPosition point) {
-            int made = moves.size();
-            List<Move> others = point.moves();
-            return simulation.events() <= point.events()
-                    && made <= others.size()
-                    && moves.equals(others.subList(0, made))
-                    && (made == others.size()
-                            || simulation.events() <= others.get(made).atEvents());
-        }
-
-        void replayTo(RunPosition point) {
-            for (Move move : point.moves().subList(moves.size(), point.moves().size())) {
-                advanceToEventCount(move.atEvents());
-                apply(move);
-            }
-            advanceToEventCount(point.events());
-        }
-
-        void apply(Move move) {
-            move.apply(simulation, begun.system());
-            moves.add(move);
-        }
-
-        void advanceToEventCount(long events) {
-            while (simulation.events() < events && step()) {
-                // each step is one event
-            }
-        }
-    }
-
-    private InteractiveRun(Scenario scenario, Supplier<Choices> choices, List<Move> moves, boolean brief) {
+    private InteractiveRun(Scenario scenario, Supplier<Choices> choices, List<Move> moves, boolean brief, long skip) {
         if (scenario.cluster().fromZero() || scenario.cluster().smallestWins()) {
             throw new IllegalArgumentException(
                     "an interactive run needs node ids from 1, of which the highest wins; otherwise use the"
@@ -110,12 +58,12 @@ public final class InteractiveRun {
         this.choices = choices;
         this.brief = brief;
         this.maxEvents = brief ? MAX_BRIEF_EVENTS : MAX_EVENTS;
-        rewindTo(new RunPosition(0, moves));
+        rewindTo(new Position(0, moves), skip);
     }
 
     /** Runs the scenario with its seed until {@code fromNanos}, and at least until all processes have started. */
     public InteractiveRun(Scenario scenario, long fromNanos) {
-        this(scenario, List.of(), fromNanos, false);
+        this(scenario, List.of(), fromNanos, false, 0);
     }
 
     /**
@@ -123,26 +71,35 @@ public final class InteractiveRun {
      *
      * @param brief whether to omit the nodes' states from the trace, which helps in long runs and large clusters
      */
-    public InteractiveRun(Scenario scenario, List<Move> moves, long fromNanos, boolean brief) {
-        this(scenario, () -> Choices.seeded(scenario.seed()), moves, brief);
+    InteractiveRun(Scenario scenario, List<Move> moves, long fromNanos, boolean brief, long skip) {
+        this(scenario, () -> Choices.seeded(scenario.seed()), moves, brief, skip);
         while (simulation().hasEventUntil(fromNanos) && handleNextEvent()) {
             // each step is one event
         }
+        skipNoLaterEvent();
     }
 
     /**
      * Opens a recorded run at its last event. If the user changes the run, random choices beyond the recording are
      * drawn from the scenario's seed.
      */
-    public static InteractiveRun of(RunFile file, boolean brief) {
+    public static InteractiveRun of(RunFile file, boolean brief, long skip) {
         Scenario scenario = file.scenario();
         InteractiveRun run = new InteractiveRun(
                 scenario,
                 () -> Choices.prefix(file.choices(), file.choices().size(), scenario.seed()),
                 file.moves(),
-                brief);
+                brief,
+                skip);
         run.execution.advanceToEventCount(run.maxEvents);
+        run.skipNoLaterEvent();
         return run;
+    }
+
+    private void skipNoLaterEvent() {
+        if (execution.skipped() > simulation().events()) {
+            execution.skip(simulation().events());
+        }
     }
 
     private boolean handleNextEvent() {
@@ -151,34 +108,45 @@ public final class InteractiveRun {
     }
 
     private void saveUndoPoint() {
-        undoStack.push(new RunPosition(simulation().events(), moves()));
+        undoStack.push(new Position(simulation().events(), moves()));
     }
 
-    private void rewindTo(RunPosition point) {
+    private void rewindTo(Position point, long skip) {
         outcome = null;
         restarts++;
-        execution =
-                trailingExecution != null && trailingExecution.canReach(point) ? trailingExecution : new Execution();
+        execution = Stream.of(execution, trailingExecution)
+                .filter(each -> each != null && each.simulation.events() <= skip && each.canReach(point))
+                .findFirst()
+                .orElseGet(this::begin);
         trailingExecution = null;
+        execution.skip(skip);
         execution.replayTo(point);
     }
 
+    private Execution begin() {
+        return new Execution(scenario, runs.begin(choices.get(), !brief), brief, maxEvents);
+    }
+
     /**
-     * Prepares for a later {@link #rewindToEvent}, so that it need not replay the whole run at once. It does so by
-     * advancing a second, hidden execution towards {@code event}, by at most {@code most} events. The execution that
-     * the user sees does not change.
+     * Prepares for a later {@link #rewindToMoment} that skips the earlier events, so that it need not replay the whole
+     * run at once. It does so by advancing a second, hidden execution towards {@code event}, by at most {@code most}
+     * events. The execution that the user sees does not change.
+     *
+     * @return the last event that the hidden execution has handled
      */
-    public void prepareRewind(long event, long most) {
-        RunPosition point = pointAfterEvent(event);
+    long prepareRewind(long event, long most) {
+        Position point = pointAfterEvent(event);
         if (trailingExecution == null || !trailingExecution.canReach(point)) {
-            trailingExecution = new Execution();
+            trailingExecution = begin();
+            trailingExecution.skip(Long.MAX_VALUE);
         }
         long events = Math.min(point.events(), trailingExecution.simulation.events() + most);
         trailingExecution.replayTo(pointAfterEvent(events - 1));
+        return trailingExecution.simulation.events() - 1;
     }
 
-    private RunPosition pointAfterEvent(long event) {
-        return new RunPosition(
+    private Position pointAfterEvent(long event) {
+        return new Position(
                 event + 1,
                 moves().stream().filter(move -> move.atEvents() <= event).toList());
     }
@@ -255,7 +223,7 @@ public final class InteractiveRun {
     /** Undoes the last step or move. Does nothing if there is none. */
     public void undo() {
         if (!undoStack.isEmpty()) {
-            rewindTo(undoStack.pop());
+            rewindTo(undoStack.pop(), 0);
         }
     }
 
@@ -266,14 +234,14 @@ public final class InteractiveRun {
     public void rewindToEvent(long event) {
         requireEvent(event);
         saveUndoPoint();
-        rewindTo(pointAfterEvent(event));
+        rewindTo(pointAfterEvent(event), 0);
     }
 
     /**
      * Goes back to the moment {@code nanos}, which lies between the given event and the next, so that the next move
      * happens at that moment. Moves that the user made until then are kept.
      */
-    void rewindToMoment(long event, long nanos) {
+    void rewindToMoment(long event, long nanos, long skip) {
         requireEvent(event);
         List<Move> kept = new ArrayList<>(pointAfterEvent(event).moves());
         for (Move move : moves().subList(kept.size(), moves().size())) {
@@ -288,7 +256,7 @@ public final class InteractiveRun {
             kept.add(move);
         }
         saveUndoPoint();
-        rewindTo(new RunPosition(event + 1, kept));
+        rewindTo(new Position(event + 1, kept), Math.min(skip, event + 1));
         long moment = Math.min(nanos, scenario.untilNanos());
         if (moment > simulation().now()) {
             execution.apply(new Move(simulation().events(), Move.Action.WAIT, moment, 0));
@@ -315,17 +283,15 @@ public final class InteractiveRun {
 
     /**
      * Returns the result of the run, which the first call computes by running the scenario again. Returns null if the
-     * run has not ended, or was cut off by the event limit. If the cluster is large and the trace omits the nodes'
-     * states, the result has no fingerprint; call {@link #finishAndRecord} to compute the fingerprint.
+     * run has not ended, or was cut off by the event limit. If the trace omits the nodes' states, the result has no
+     * fingerprint; call {@link #finishAndRecord} to compute the fingerprint.
      */
     public ScenarioRun.Outcome getOrComputeOutcome() {
         if (firstViolation() == null && (!isOver() || simulation().events() >= maxEvents)) {
             return null;
         }
         if (outcome == null) {
-            outcome = brief && simulation().nodes().size() > MAX_HASHED_NODES
-                    ? runs.runUnhashed(choices.get(), moves())
-                    : runs.run(choices.get(), moves(), List.of());
+            outcome = brief ? runs.runUnhashed(choices.get(), moves()) : runs.run(choices.get(), moves(), List.of());
         }
         return outcome;
     }
@@ -340,7 +306,7 @@ public final class InteractiveRun {
 
     /** Returns whether nodes can join and leave the voters. */
     public boolean supportsMembershipChanges() {
-        return execution.begun.system().changesMembers();
+        return execution.system.changesMembers();
     }
 
     /** Returns the scenario of the run. */
@@ -350,7 +316,20 @@ public final class InteractiveRun {
 
     /** Returns the trace so far. */
     public String trace() {
+        traceSkippedEvents();
         return execution.lines + formatClosingLine();
+    }
+
+    /** Makes the trace begin at the start of the run again. */
+    void traceSkippedEvents() {
+        if (skippedEvents() > 0) {
+            rewindTo(new Position(simulation().events(), moves()), 0);
+        }
+    }
+
+    /** Returns the number of first events that {@link #traceLines} leaves out. */
+    long skippedEvents() {
+        return execution.skipped();
     }
 
     /**
@@ -379,15 +358,10 @@ public final class InteractiveRun {
             return "{\"end\":" + simulation().now() + ",\"events\":"
                     + simulation().events() + "}\n";
         }
-        StringBuilder lines = execution.lines;
-        int length = lines.length();
         // A challenge may forbid what its solver never tries, but its checks must run, and a leads-to must be tested.
         List<String> required = new ArrayList<>(end.unchecked().isEmpty() ? List.of() : runs.listUnchecked());
         scenario.expect().at(scenario.cluster().safety()).leadsTo().forEach(goal -> required.add(goal.toString()));
-        execution.trace.writeSummary(end, required);
-        String last = lines.substring(length);
-        lines.setLength(length);
-        return last;
+        return execution.formatSummary(end, required);
     }
 
     /** Returns the moves so far. */

@@ -87,16 +87,18 @@ public final class InteractiveRunSession {
      * its moves
      * <li>{@code shared}: whether {@code yaml} comes from a link or a saved page, which an earlier release may have made
      * <li>{@code brief}: whether to leave the nodes' states out of the trace
+     * <li>{@code skip}: the number of first events whose trace the page already has; see {@link #performAction}
      * </ul>
      */
     public String openRun(String json) {
         YamlTree ask = parseRequest(json);
         boolean brief = ask.get("brief", false, Boolean::valueOf);
+        long skip = readSkip(ask);
         InteractiveRun opened;
         List<String> warnings = List.of();
         if (ask.has("run")) {
             RunFile recorded = RunFile.parse(ask.get("run").text());
-            opened = InteractiveRun.of(ask.has("choices") ? recorded.withMoves(readMoves(ask)) : recorded, brief);
+            opened = InteractiveRun.of(ask.has("choices") ? recorded.withMoves(readMoves(ask)) : recorded, brief, skip);
             if (!ask.has("choices")) {
                 warnings = describeDifference(recorded, opened.finishAndRecord());
             }
@@ -115,7 +117,7 @@ public final class InteractiveRunSession {
             if (ask.has("seed")) {
                 scenario = scenario.withSeed(ask.get("seed").parseAs(Long::valueOf));
             }
-            opened = new InteractiveRun(scenario, readMoves(ask), ask.get("at", 0L, Long::valueOf), brief);
+            opened = new InteractiveRun(scenario, readMoves(ask), ask.get("at", 0L, Long::valueOf), brief, skip);
         }
         run = opened;
         sentLength = 0;
@@ -123,6 +125,10 @@ public final class InteractiveRunSession {
         return buildStateJson(0, true)
                 .with("warning", warnings.isEmpty() ? null : warnings.get(0))
                 .toString();
+    }
+
+    private static long readSkip(YamlTree ask) {
+        return Math.max(0, ask.get("skip", 0L, Long::valueOf));
     }
 
     private static List<Move> readMoves(YamlTree ask) {
@@ -154,15 +160,19 @@ public final class InteractiveRunSession {
      * <li>{@code do}: the name of the action; {@code what} and {@code other} are its arguments
      * <li>{@code at}: for the action {@code branch}, a time in nanoseconds between the event {@code what} and the next,
      * at which the next move happens
+     * <li>{@code skip}: beside {@code at}, the number of first events whose trace the page already has. From then on the
+     * trace may begin after them, as each response's field {@code skipped} says
      * <li>{@code all}: a list of actions to perform instead of a single one; a later undo reverts them together
      * <li>{@code version}: if present, the action is applied only if the run still has this version
      * <li>{@code have}: how many characters of the trace the page already has. The page must keep as many characters as
-     * the response's field {@code from} says, and append the response's field {@code trace}
+     * the response's field {@code from} says, and append the response's field {@code trace}. The next response replaces the
+     * last {@code closing} characters
      * <li>{@code waiting}: false to omit the list of waiting events, which is slow to build in a large cluster
      * </ul>
      *
      * <p>Two actions are special. The action {@code prepare} changes nothing; it only makes it faster to go back to the
-     * event {@code what}, or to an event shortly after it, with the action {@code branch}. The action {@code exercise}
+     * event {@code what}, or to an event shortly after it, with the action {@code branch}. It works in steps; the
+     * response's field {@code prepared} is the event that it has reached. The action {@code exercise}
      * does not use the open run; see {@link TextbookExerciseRunner#handleRequest}.
      */
     public String performAction(String json) {
@@ -178,13 +188,13 @@ public final class InteractiveRunSession {
         }
         int have = ask.get("have", 0, Integer::valueOf);
         if (ask.get("do", "", text -> text).equals("prepare")) {
-            run.prepareRewind(
+            long prepared = run.prepareRewind(
                     clamp(
                             0,
                             ask.get("what", 0L, Long::valueOf),
                             run.simulation().events() - 1),
                     MAX_STEPS);
-            return buildStateJson(have, false).toString();
+            return buildStateJson(have, false).with("prepared", prepared).toString();
         }
         if (ask.get("do", "", text -> text).equals("save")) {
             JsonLine state = buildStateJson(have, true);
@@ -223,7 +233,7 @@ public final class InteractiveRunSession {
             case "undo" -> run.undo();
             case "branch" -> {
                 if (ask.has("at")) {
-                    run.rewindToMoment(what, ask.get("at").parseAs(Long::valueOf));
+                    run.rewindToMoment(what, ask.get("at").parseAs(Long::valueOf), readSkip(ask));
                 } else {
                     run.rewindToEvent(what);
                 }
@@ -286,13 +296,10 @@ public final class InteractiveRunSession {
         return YamlTree.parse("the request", json); // all JSON is YAML
     }
 
-    /**
-     * Returns the state of the run as JSON, and remembers how much of the trace has been sent.
-     *
-     * @param have how many characters of the trace the page already has
-     */
-    public String reportState(int have) {
-        return buildStateJson(have, true).toString();
+    /** Returns the state of the run as JSON, with the whole trace. */
+    public String reportState() {
+        run.traceSkippedEvents();
+        return buildStateJson(0, true).toString();
     }
 
     /** Returns the run that this session controls. */
@@ -304,11 +311,14 @@ public final class InteractiveRunSession {
         // Send only the new part of the trace if the page has all that was sent before and the run has not gone back to
         // an earlier event since. Otherwise send the whole trace.
         int from = have > 0 && have == sentLength && sentRestarts == run.rewindCount() ? sentLinesLength : 0;
-        String trace = run.traceLines().substring(from) + run.formatClosingLine();
+        String closing = run.formatClosingLine();
+        String trace = run.traceLines().substring(from) + closing;
         ScenarioRun.Outcome outcome = run.getOrComputeOutcome();
         JsonLine state = new JsonLine()
+                .with("skipped", run.skippedEvents())
                 .with("from", from)
                 .withWholeText("trace", trace)
+                .with("closing", closing.length())
                 .with("version", version)
                 .with("stopped", run.firstViolation())
                 .with("moves", run.moves().size())

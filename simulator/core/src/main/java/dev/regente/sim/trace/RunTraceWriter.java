@@ -52,6 +52,7 @@ public final class RunTraceWriter implements Checker {
     private boolean states = true;
     private boolean timers;
     private boolean headWritten;
+    private long skipped;
     private long events;
     private int violations;
     private int findings;
@@ -97,6 +98,14 @@ public final class RunTraceWriter implements Checker {
         return this;
     }
 
+    /**
+     * Leaves out the first line, and the first {@code count} events of the run with their violations. The later lines
+     * are the same as in the whole trace.
+     */
+    public void skip(long count) {
+        skipped = count;
+    }
+
     private void write(JsonLine line) {
         boolean ofUserKernel = AlgorithmCatalog.usesUserKernel(scenario.cluster());
         if (out != null) {
@@ -109,7 +118,7 @@ public final class RunTraceWriter implements Checker {
     }
 
     private void writeHeaderOnce() {
-        if (headWritten) {
+        if (headWritten || skipped > 0) {
             return;
         }
         headWritten = true;
@@ -154,21 +163,54 @@ public final class RunTraceWriter implements Checker {
     @Override
     public void after(Occurrence o, World world) {
         writeHeaderOnce();
-        if (events < MAX_EVENTS) {
+        boolean isSkipped = events < skipped;
+        if (isSkipped) {
+            track(o, world);
+        } else if (events < MAX_EVENTS) {
             write(toJson(o, world));
         }
         events++;
         if (world instanceof Simulation simulation) {
-            violations = writeNewViolations(simulation.violations(), violations, false);
-            findings = writeNewViolations(simulation.findings(), findings, true);
+            if (!isSkipped) {
+                writeNewViolations(simulation.violations(), violations, false);
+                writeNewViolations(simulation.findings(), findings, true);
+            }
+            violations = simulation.violations().size();
+            findings = simulation.findings().size();
         }
     }
 
-    /**
-     * Writes the entries of {@code all} after the first {@code known}, which are already in the trace, and returns the
-     * size of the list.
-     */
-    private int writeNewViolations(List<Violation> all, int known, boolean finding) {
+    /** Updates the clocks, roles, leases and states on which later lines depend, as {@link #toJson} does. */
+    private void track(Occurrence o, World world) {
+        if (o.node() != null) {
+            advanceClocks(o);
+            o.sent().forEach(sent -> fields.recordSend(o.node(), sent.number()));
+            addNodeState(new JsonLine(), o, world);
+        }
+    }
+
+    private void advanceClocks(Occurrence o) {
+        if (o.kind() != Occurrence.Kind.DROPPED) {
+            fields.advanceClocks(o.node(), o.kind() == Occurrence.Kind.RECEIVED ? o.messageNumber() : null);
+        }
+    }
+
+    private void addNodeState(JsonLine event, Occurrence o, World world) {
+        boolean began = o.kind() == Occurrence.Kind.STARTED;
+        fields.addRole(event, o.node(), began, o.kind() == Occurrence.Kind.CRASHED, o.notices());
+        addLeaseEnd(event, o, world);
+        if (states && o.part() != null && o.event() != null && o.failure() == null) {
+            fields.addState(
+                    event,
+                    o.node(),
+                    o.part(),
+                    began,
+                    world.kernel(o.node(), o.part()).save());
+        }
+    }
+
+    /** Writes the entries of {@code all} after the first {@code known}, which are already in the trace. */
+    private void writeNewViolations(List<Violation> all, int known, boolean finding) {
         for (Violation each : all.subList(Math.min(known, all.size()), all.size())) {
             JsonLine line = new JsonLine()
                     .with("violation", each.property())
@@ -183,7 +225,6 @@ public final class RunTraceWriter implements Checker {
             }
             write(line);
         }
-        return all.size();
     }
 
     /** Writes the remaining violations and the summary line. Call this method once, after the run. */
@@ -248,9 +289,7 @@ public final class RunTraceWriter implements Checker {
             fields.addReceivedMessage(event, o.messageNumber(), o.from(), o.messageType(), o.message());
         }
         if (node != null) {
-            if (o.kind() != Occurrence.Kind.DROPPED) {
-                fields.advanceClocks(node, o.kind() == Occurrence.Kind.RECEIVED ? o.messageNumber() : null);
-            }
+            advanceClocks(o);
             fields.addClocks(event, node);
         }
         for (Occurrence.Sent sent : o.sent()) {
@@ -262,14 +301,8 @@ public final class RunTraceWriter implements Checker {
         }
         o.written().forEach(each -> TraceEventFields.addWrite(event, each.store(), each.ticket(), each.record()));
         fields.addNoticesAndExplanations(event, o.notices(), o.explanations());
-        boolean began = o.kind() == Occurrence.Kind.STARTED;
         if (node != null) {
-            fields.addRole(event, node, began, o.kind() == Occurrence.Kind.CRASHED, o.notices());
-            addLeaseEnd(event, o, world);
-        }
-        if (states && o.part() != null && o.event() != null && o.failure() == null) {
-            fields.addState(
-                    event, node, o.part(), began, world.kernel(node, o.part()).save());
+            addNodeState(event, o, world);
         }
         boolean retimed = o.retimed() || o.kind() == Occurrence.Kind.TIMER;
         if (timers && retimed && o.part() != null && world instanceof Simulation simulation) {

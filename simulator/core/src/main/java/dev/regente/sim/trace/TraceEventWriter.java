@@ -85,9 +85,14 @@ public final class TraceEventWriter {
         }
     }
 
+    /** Records for the logical clocks that the node's last event sent a message, which the trace does not show. */
+    void recordSend(NodeId from, long id) {
+        clocks.recordSend(from.number(), id);
+    }
+
     /** Adds a sent message to {@code event}, and returns the JSON object of the message. */
     public JsonLine addSentMessage(JsonLine event, NodeId from, long id, NodeId to, String type, Object content) {
-        clocks.recordSend(from.number(), id);
+        recordSend(from, id);
         JsonLine sent = new JsonLine()
                 .with("id", id)
                 .with("to", to.number())

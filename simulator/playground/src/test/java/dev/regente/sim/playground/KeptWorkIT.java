@@ -9,7 +9,6 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,18 +16,9 @@ import org.openqa.selenium.Keys;
 
 /** A reader's run outlasts links, saved files, other settings and the buttons of the browser. */
 class KeptWorkIT extends PlaygroundFixture {
-    private String header() {
-        return (String) browser.evaluate("[...setup.elements].filter(each => each.checkVisibility())"
-                + ".map(each => each.selectedOptions[0].text).join(' / ')");
-    }
 
     private String link() {
         return (String) browser.evaluate("Sharing.link(playground.page.run.shareable(playground.time))");
-    }
-
-    private void kill(int node) {
-        browser.click("[data-node='" + node + "']");
-        choose("Kill it");
     }
 
     /** Enters an address in the open tab, which loads no page if only the part after "#" differs. */
@@ -46,7 +36,7 @@ class KeptWorkIT extends PlaygroundFixture {
 
     @Test
     void ringWithTwoLeadersArrivesWithItsSettings() {
-        open(page());
+        openPlayground();
         setOptionAndWait("algorithm", "ring");
         setOptionAndWait("level", "classic");
         setOptionAndWait("nodes", "7");
@@ -62,7 +52,7 @@ class KeptWorkIT extends PlaygroundFixture {
 
     @Test
     void scenarioWithAllRulesArrivesWithTheChoiceAndAsNoChallenge() {
-        open(page());
+        openPlayground();
         scenario("two-changes-of-members-elect-two-leaders");
         setOptionAndWait("rules", "all");
         open(link());
@@ -73,7 +63,7 @@ class KeptWorkIT extends PlaygroundFixture {
 
     @Test
     void damagedLinksAreNamedAndBackReturnsToTheEarlierRun() {
-        open(page());
+        openPlayground();
         setOptionAndWait("nodes", "3");
         String link = link();
         open(link.substring(0, link.length() - 30));
@@ -96,38 +86,8 @@ class KeptWorkIT extends PlaygroundFixture {
     }
 
     @Test
-    void runOutlastsOtherSettingsAScenarioAReloadAndItsSavedPage() throws IOException {
-        open(page());
-        kill(5);
-        Object moves = browser.evaluate("playground.page.run.course.choices");
-        Path saved = Files.writeString(folder.resolve("kept.html"), (String) browser.evaluate("playground.file()"));
-        List<Runnable> detours = List.of(() -> setOptionAndWait("level", "classic"), () -> scenario("minority-leader"));
-        for (Runnable detour : detours) {
-            detour.run();
-            assertThat(browser.evaluate("playground.page.run.course.choices")).isEqualTo(List.of());
-            browser.click("#undo");
-            redraw();
-            assertThat(header()).isEqualTo("Bully / majority, lease / 5 / 20 to 60 ms / none");
-            assertThat(browser.evaluate("playground.page.run.course.choices")).isEqualTo(moves);
-        }
-        playUntil("playground.leaders.join() === '4'");
-        browser.reload();
-        awaitReady();
-        assertThat(browser.evaluate("playground.page.run.course.choices")).isEqualTo(moves);
-
-        scenario("minority-leader");
-        browser.click("[data-do='scenarios']");
-        browser.click("[data-name=own]");
-        browser.awaitText("h1", "Regente");
-        browser.await("!document.querySelector('dialog[open]')");
-        openFile(saved);
-        assertThat(browser.evaluate("playground.page.run.course.choices")).isEqualTo(moves);
-        assertThat(browser.drainConsoleErrors()).isEmpty();
-    }
-
-    @Test
     void keysThatStepNeitherChangeASettingNorPressAClickedButton() {
-        open(page());
+        openPlayground();
         kill(5);
         Object moves = browser.evaluate("playground.page.run.course.choices");
         browser.focus("#setup [name=nodes]");
@@ -155,7 +115,7 @@ class KeptWorkIT extends PlaygroundFixture {
 
     @Test
     void timeOfALinkStaysWithinItsRun() {
-        open(page());
+        openPlayground();
         for (Map.Entry<String, Long> each : List.of(Map.entry("1e15", 3000L), Map.entry("-5", 0L))) {
             enter((String) browser.evaluate("Sharing.link({yaml: '{ until: 3s, cluster: { nodes: 3 } }', choices: [],"
                     + " time: " + each.getKey() + "})"));
@@ -177,23 +137,12 @@ class KeptWorkIT extends PlaygroundFixture {
 
     @Test
     void sharedRunThatComesOutDifferentlySaysSo() {
-        open(page());
+        openPlayground();
         kill(5);
         playUntil("playground.leaders.join() === '4'");
         open((String) browser.evaluate("(run => Sharing.link({...run, yaml: run.yaml.replace('seed: 1', 'seed: 2')}))"
                 + "(playground.page.run.shareable(playground.time))"));
         browser.awaitText("#said", "This run differs from the one that was shared");
-    }
-
-    /** Its scenario has a key that no longer exists. */
-    @Test
-    void linkOfAnEarlierReleaseOpensAndSaysThatItsRunMayDiffer() throws IOException {
-        open(page()
-                + Files.readString(Path.of("src/test/resources/released/0.14/link.txt"))
-                        .strip());
-        assertThat(header()).isEqualTo("Ring / none (textbook) / 7 / 20 to 60 ms / none");
-        assertThat(browser.evaluate("playground.node(7).up")).isEqualTo(false);
-        assertThat(browser.readText("#said")).contains("Regente 0.14 or earlier", "may give another run");
     }
 
     /** The choices of this recording are not those of its seed. */
@@ -202,7 +151,7 @@ class KeptWorkIT extends PlaygroundFixture {
         Scenario scenario = ScenarioYaml.read(
                 "test", "{ until: 3s, cluster: { nodes: 3 }, network: { latency: { uniform: [20ms, 60ms] } } }");
         RunFile recording = RunFile.of(new ScenarioRun(scenario).run(Choices.seeded(scenario.seed() + 1)));
-        open(page());
+        openPlayground();
         openFile(Files.writeString(folder.resolve("other.run"), recording.toText()));
         Object times = browser.evaluate("playground.page.run.film.at");
         open(link());

@@ -21,7 +21,7 @@ import org.openqa.selenium.Keys;
  */
 class NeverMisleadsIT extends PlaygroundFixture {
     private void openWithRandomVisitor() {
-        open(page());
+        openPlayground();
         load("/random-visitor.js");
     }
 
@@ -40,10 +40,6 @@ class NeverMisleadsIT extends PlaygroundFixture {
         if (!Boolean.getBoolean("regente.long")) {
             Collections.shuffle(names, seeds);
             names = names.subList(0, 10);
-            // its messages circle without a pause: 50,000 events, which each change computes again
-            browser.executeScript(
-                    "const all = playground.page.dialogs.bundled, name = 'an-orphan-token-circles-for-ever';"
-                            + "all[name] = all[name].replace('latency: 1ms', 'latency: 20ms')");
         }
         SoftAssertions all = new SoftAssertions();
         for (String name : names) {
@@ -61,7 +57,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     @Test
     void nextAtEndOfScenarioStaysThere() {
-        open(page());
+        openPlayground();
         scenario("a-partition-makes-two-leaders");
         showAt("page.run.film.end");
         browser.pressKeys(Keys.PAGE_DOWN, Keys.PAGE_DOWN, Keys.PAGE_DOWN);
@@ -95,7 +91,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     @Test
     void onlyALeaseIsDrawnAsOne() {
-        open(page());
+        openPlayground();
         for (String level : List.of("classic", "tokens", "leased")) {
             setOptionAndWait("level", level);
             killAndPlay(5, 100);
@@ -118,7 +114,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     @Test
     void captionSaysWhyNobodyCanLead() {
-        open(page());
+        openPlayground();
         killAndPlay(5, 100);
         killAndPlay(4, 100);
         assertThat(browser.readText("#caption")).contains("Watch how").doesNotContain("no majority");
@@ -141,7 +137,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     @Test
     void moveHappensAtTheMomentShown() {
-        open(page());
+        openPlayground();
         setOptionAndWait("level", "classic");
         computeAhead(2500);
         showAt("1897");
@@ -154,7 +150,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     @Test
     void delayOutlastsAnotherMoveBeforeTheNextEvent() {
-        open(page());
+        openPlayground();
         playUntil("page.run.film.underWay(page.time).length > 0");
         browser.evaluate(
                 "(page => page.actions.fates(page.run.film.underWay(page.time)[0])[1].how())(playground.page)");
@@ -181,7 +177,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
     @MethodSource("layoutLanguages")
     void projectorShowsEveryPanelAndWholeLabels(String language) {
         browser.emulateViewport(1024, 768);
-        open(page() + "?lang=" + language);
+        openPlayground("?lang=" + language);
         browser.evaluate("playground.page.actions.change('kill', [{do: 'crash', what: 5}])");
         playUntil("playground.leaders.join() === '4'");
         browser.saveScreenshot("projector-" + language);
@@ -203,7 +199,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
     @Test
     void databaseShowsItsRowAndLeasesAndTimeoutsShrink() {
         browser.emulateViewport(1280, 720);
-        open(page());
+        openPlayground();
         scenario("two-servers-and-a-database");
         String arc =
                 "(arc => (arc.lease ? 100 : 0) + Math.floor(100 * arc.share))(playground.page.nodesAt(playground.time)[%d].arcs[0])";
@@ -245,7 +241,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
     @ParameterizedTest
     @MethodSource("layoutLanguages")
     void nothingOnTheStageCoversANote(String language) {
-        open(page() + "?lang=" + language);
+        openPlayground("?lang=" + language);
         load("/covered-notes.js");
         for (int[] size : new int[][] {{1280, 720}, {1920, 1080}, {375, 667}, {390, 844}, {667, 375}, {844, 390}}) {
             browser.emulateViewport(size[0], size[1]);
@@ -266,7 +262,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
             browser.emulateViewport(1280, 720);
         }
         String name = device + "-" + language;
-        open(page() + "?lang=" + language);
+        openPlayground("?lang=" + language);
         browser.awaitText("#purpose", language.equals("en") ? "elects a leader so that" : "elege um líder para que");
         assertThat(List.of("#purpose", "#says", "#stage", "#play")).allMatch(browser::isInsideWindow);
         if (!device.equals("phone")) { // upright, it begins at the lower edge

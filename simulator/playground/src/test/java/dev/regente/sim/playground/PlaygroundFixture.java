@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Opens the playground in a fresh browser session for each test, and offers a visitor's actions. Automatic playback is
+ * Gives each test the playground as a new visitor finds it, and offers a visitor's actions. Automatic playback is
  * off, so a test acts at the same moment of a run on any machine, and the browser draws few frames.
  */
 @Tag("browser")
@@ -29,7 +29,7 @@ abstract class PlaygroundFixture {
 
     @BeforeEach
     void visit() {
-        browser = Browser.startFreshSession("en");
+        browser = Browser.resumeSession("en", isLoaded());
         browser.resizeWindow(1440, 900);
         browser.reduceMotion(true);
     }
@@ -37,6 +37,7 @@ abstract class PlaygroundFixture {
     /** The browser cannot clear the storage of files, in which the page keeps its language. */
     @AfterEach
     void forget() {
+        browser.evaluate("window.visits?.end()");
         browser.executeScript("if (location.protocol === 'file:') localStorage.clear()");
     }
 
@@ -55,6 +56,28 @@ abstract class PlaygroundFixture {
         return file.toUri().toString();
     }
 
+    private static String isLoaded() {
+        return "!!window.visits && location.href.split(/[?#]/)[0] === '"
+                + folder.resolve("playground.html").toUri() + "'";
+    }
+
+    /** Shows the playground as it begins. If it is loaded already, it only starts over, which is much faster. */
+    void openPlayground() {
+        openPlayground("");
+    }
+
+    /** The query is empty or begins with "?". */
+    void openPlayground(String query) {
+        if (Boolean.TRUE.equals(browser.evaluate(isLoaded()))) {
+            browser.evaluate("visits.end()");
+            browser.executeScript("visits.begin(arguments[0])", query);
+            awaitReady();
+        } else {
+            open(page() + query);
+        }
+    }
+
+    /** Loads a page, for tests of what happens when it loads. */
     void open(String url) {
         browser.open("about:blank"); // the same address again would be a reload, which keeps the run
         browser.open(url);
@@ -64,6 +87,7 @@ abstract class PlaygroundFixture {
     void awaitReady() {
         browser.await("!!window.playground && (playground.ready || !!playground.failed)");
         assertThat(browser.evaluate("playground.failed || null")).isNull();
+        load("/visits.js");
         redraw();
     }
 
@@ -183,5 +207,16 @@ abstract class PlaygroundFixture {
     void computeAhead(int millis) {
         browser.await("(page => page.run.film.end > page.time + " + millis
                 + " || page.run.course.over || page.run.ahead(page.run.film.end).then(() => false))(playground.page)");
+    }
+
+    /** Returns the choices at the top of the page. */
+    String header() {
+        return (String) browser.evaluate("[...setup.elements].filter(each => each.checkVisibility())"
+                + ".map(each => each.selectedOptions[0].text).join(' / ')");
+    }
+
+    void kill(int node) {
+        browser.click("[data-node='" + node + "']");
+        choose("Kill it");
     }
 }

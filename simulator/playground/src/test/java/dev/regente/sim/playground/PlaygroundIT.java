@@ -30,7 +30,7 @@ import org.openqa.selenium.Keys;
 class PlaygroundIT extends PlaygroundFixture {
     @Test
     void runIsChangedSavedAndOpenedAgain() throws IOException {
-        open(page());
+        openPlayground();
         assertThat(browser.readText("#says")).isEqualTo("Node 5 leads");
         assertThat(browser.readText("#tries")).contains("Click node 5");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
@@ -117,7 +117,7 @@ class PlaygroundIT extends PlaygroundFixture {
         assertThat(browser.evaluate("playground.node(5).up")).isEqualTo(true);
         assertThat(browser.evaluate("playground.recording()")).isEqualTo(recording);
 
-        open(page());
+        openPlayground();
         browser.click("[data-do='scenarios']");
         browser.executeScript("document.querySelector('#scenarios textarea').value = arguments[0]", text);
         browser.click("#open");
@@ -128,7 +128,7 @@ class PlaygroundIT extends PlaygroundFixture {
 
     @Test
     void scenariosOpenByNameAndErrorsInPastedTextAreShown() {
-        open(page());
+        openPlayground();
         browser.click("[data-do='scenarios']");
         assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.resizeWindow(1024, 768);
@@ -187,7 +187,7 @@ class PlaygroundIT extends PlaygroundFixture {
 
     @Test
     void scenariosReachTheirPointWithinTenSeconds() {
-        open(page());
+        openPlayground();
         Map<String, String> points = Map.of(
                 "principal-returns", "Node 4 transferred leadership to it.",
                 "two-dead-in-a-row-break-the-ring", "Node 2 cannot pass on the election message",
@@ -210,7 +210,7 @@ class PlaygroundIT extends PlaygroundFixture {
 
     @Test
     void votersLeaveAndJoin() {
-        open(page());
+        openPlayground();
         browser.click("[data-node='2']");
         choose("Remove its vote");
         playUntil("!playground.node(2).votes");
@@ -242,7 +242,7 @@ class PlaygroundIT extends PlaygroundFixture {
 
     @Test
     void challengesAreCheckedByTheSimulator() {
-        open(page());
+        openPlayground();
         challenge("two-leaders", "Make two nodes lead at once");
         assertThat(browser.readText("#tries")).contains("press Play");
         assertThat(resultOf("change('kill', [{do: 'crash', what: 5}])"))
@@ -281,7 +281,7 @@ class PlaygroundIT extends PlaygroundFixture {
     /** A broken rule ends the run before the task's own expectation is judged. */
     @Test
     void challengeThatBreaksARuleSaysWhichOne() {
-        open(page());
+        openPlayground();
         browser.executeScript("playground.page.open({yaml: arguments[0], whole: true})", """
                 name: Stop node 1
                 seed: 1
@@ -307,7 +307,7 @@ class PlaygroundIT extends PlaygroundFixture {
 
     @Test
     void challengeWithACheckThatDoesNotRunIsNeverDone() {
-        open(page());
+        openPlayground();
         browser.executeScript("playground.page.open({yaml: arguments[0], whole: true})", """
                 until: 3s
                 cluster: { algorithm: bully, safety: classic, nodes: 3 }
@@ -320,7 +320,7 @@ class PlaygroundIT extends PlaygroundFixture {
 
     @Test
     void faultsWithoutEffectAreNamedInWords() {
-        open(page());
+        openPlayground();
         browser.executeScript("playground.page.open({yaml: arguments[0], whole: true})", """
                 until: 2s
                 cluster: { algorithm: bully, nodes: 3 }
@@ -354,7 +354,7 @@ class PlaygroundIT extends PlaygroundFixture {
 
     @Test
     void hundredNodesAndPhonesAreSupported() {
-        open(page());
+        openPlayground();
         setOption("algorithm", "raft-like");
         setOption("nodes", "100");
         browser.await("playground.page.run.film.nodes.length === 100 && playground.leaders.length === 1");
@@ -380,12 +380,12 @@ class PlaygroundIT extends PlaygroundFixture {
         playUntil("playground.leaders.join() === '99'");
 
         browser.resizeWindow(640, 450); // a small window, or a large zoom
-        open(page());
+        openPlayground();
         assertThat(browser.isTooWide()).isFalse();
         assertThat(nodesBehind("footer") + nodesBehind("#caption")).isEmpty();
 
         browser.emulatePhone();
-        open(page());
+        openPlayground();
         assertThat(browser.isTooWide()).isFalse();
         assertThat(browser.findAccessibilityViolations()).isEmpty();
         browser.click("[data-node='5']");
@@ -503,5 +503,26 @@ class PlaygroundIT extends PlaygroundFixture {
                         .isEmpty();
             }
         }
+    }
+
+    /** The other tests rely on this. */
+    @Test
+    void playgroundThatStartsOverIsLikeOneThatWasJustLoaded() {
+        String state = """
+                [document.documentElement.cloneNode().outerHTML, document.body.innerText, location.href, Sharing.save.toString(),
+                 'saved' in window, playground.time, playground.page.run.undone.length, {...localStorage}]""";
+        open(page());
+        Object loaded = browser.evaluate(state);
+        interceptSaving();
+        browser.evaluate("playground.page.actions.change('kill', [{do: 'crash', what: 5}])");
+        browser.click("[data-do=theme]");
+        browser.pressKeys("lsb");
+
+        openPlayground();
+
+        assertThat(browser.evaluate(state)).isEqualTo(loaded);
+        browser.pressKeys("l"); // the earlier page would change the language back
+        browser.awaitText("#purpose", "elege um líder");
+        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 }

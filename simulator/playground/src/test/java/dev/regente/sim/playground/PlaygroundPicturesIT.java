@@ -16,7 +16,7 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
     @CsvSource({"en, playground", "pt, playground.pt-BR"})
     void newLeaderAfterCrash(String language, String name) {
         browser.emulateViewport(1280, 800);
-        open(page() + "?lang=" + language);
+        openPlayground("?lang=" + language);
         computeAhead(2000);
         showAt("1500");
         browser.evaluate("playground.page.actions.change('kill', [{do: 'crash', what: 5}])");
@@ -33,7 +33,7 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
     @CsvSource({"en, exercise", "pt, exercise.pt-BR"})
     void textbookExercise(String language, String name) {
         browser.emulateViewport(1280, 800);
-        open(page() + "?lang=" + language);
+        openPlayground("?lang=" + language);
         browser.click("#to-textbook");
         for (int step = 0; step < 2; step++) {
             browser.await("!playground.page.textbook.busy");
@@ -46,7 +46,7 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
     @Test
     void database() {
         browser.emulateViewport(1280, 720);
-        open(page());
+        openPlayground();
         scenario("two-servers-and-a-database");
         showAt("3400");
         browser.awaitText("[data-node='3']", "left");

@@ -23,8 +23,8 @@ class SharedViewsIT extends PlaygroundFixture {
     private static final List<Keys> STEPS =
             List.of(Keys.SPACE, Keys.ARROW_RIGHT, Keys.ARROW_LEFT, Keys.PAGE_DOWN, Keys.PAGE_UP, Keys.HOME, Keys.END);
 
-    /** Each receiver has to load the page, so without {@code regente.long} the runs take turns with two of the four ways. */
-    private int runsShared;
+    /** The last two open a file, for which the page that the link has loaded starts over. */
+    private static final List<String> WAYS = List.of("page", "link", "text", "run");
 
     private final Random random = new Random(Long.getLong("regente.seed", 1));
 
@@ -37,7 +37,7 @@ class SharedViewsIT extends PlaygroundFixture {
     }
 
     private void openAsSender() {
-        open(page());
+        openPlayground();
         load("/shown.js");
         interceptSaving();
     }
@@ -94,29 +94,28 @@ class SharedViewsIT extends PlaygroundFixture {
                 .containsAllEntriesOf(settings);
 
         browser.click("[data-do=share]");
-        List<?> ways = list("[...document.querySelectorAll('[data-keep]')].map(each => each.dataset.keep)");
-        assertThat(ways).hasSize(4);
-        if (ROUNDS == 1) {
-            ways = runsShared++ % 2 == 0 ? ways.subList(0, 2) : ways.subList(2, 4);
-        }
-        for (Object way : ways) {
-            String shared = share("[data-keep=" + way + "]");
-            Path file = Files.writeString(folder.resolve(way.equals("page") ? "shared.html" : "shared.txt"), shared);
-            Object received = browser.inNewTab(() -> {
-                receive(
-                        way.equals("link")
-                                ? shared
-                                : way.equals("page") ? file.toUri().toString() : page());
-                if (way.equals("text") || way.equals("run")) {
-                    openFile(file);
+        assertThat(list("[...document.querySelectorAll('[data-keep]')].map(each => each.dataset.keep).sort()"))
+                .isEqualTo(WAYS.stream().sorted().toList());
+        Map<String, String> shared = new HashMap<>();
+        WAYS.forEach(way -> shared.put(way, share("[data-keep=" + way + "]")));
+        Path page = Files.writeString(folder.resolve("shared.html"), shared.get("page"));
+        Path text = Files.writeString(folder.resolve("shared.txt"), shared.get("text"));
+        Path run = Files.writeString(folder.resolve("shared.run"), shared.get("run"));
+        browser.inNewTab(() -> {
+            for (String way : WAYS) {
+                switch (way) {
+                    case "page" -> receive(page.toUri().toString());
+                    case "link" -> receive(shared.get(way));
+                    case "text" -> receive(text);
+                    default -> {
+                        receive(run);
+                        showAt(time.toString()); // a recording begins at its start
+                    }
                 }
-                if (way.equals("run")) {
-                    showAt(time.toString()); // a recording begins at its start
-                }
-                return viewOfFreePlay();
-            });
-            assertThat(received).as("%s of %s", way, settings).isEqualTo(sent);
-        }
+                assertThat(viewOfFreePlay()).as("%s of %s", way, settings).isEqualTo(sent);
+            }
+            return null;
+        });
         browser.click("#share .close");
     }
 
@@ -142,6 +141,57 @@ class SharedViewsIT extends PlaygroundFixture {
         browser.reduceMotion(true);
         open(address);
         load("/shown.js");
+    }
+
+    private void receive(Path file) {
+        openPlayground();
+        load("/shown.js");
+        openFile(file);
+    }
+
+    /** A lost message fades, and a thought is forgotten, within a few times the usual latency. Here that grows later. */
+    @Test
+    void momentLooksTheSameHoweverMuchOfTheLaterRunIsKnown() {
+        openPlayground();
+        List<?> views = (List<?>) browser.executeScript("""
+                const {page} = playground, yaml = arguments[0];
+                const viewUntil = async until => {
+                  const film = new Film(new Thoughts());
+                  film.take(0, (await page.run.engine.open({yaml, at: until * 1e6, brief: true})).trace);
+                  return Array.from({length: 300}, (_, time) => {
+                    const nodes = film.nodes.map(id => ({...film.node(id, time), id}));
+                    const messages = film.underWay(time).map(({id, kind, progress, broken}) => [id, kind, progress, broken]);
+                    return JSON.stringify([time, film.thoughtsAt(time, nodes), messages.sort()]);
+                  });
+                };
+                return (async () => [await viewUntil(450), await viewUntil(5000)])();""", """
+                until: 5s
+                cluster: { algorithm: bully, safety: classic, nodes: 3 }
+                network: { latency: 5ms }
+                faults: [{ at: 0s, cut: 1--3 }, { at: 500ms, slow-link: 3->2, by: 60ms }]
+                """);
+        assertThat(views.getFirst()).asString().contains("\"lost\"", "\"text\"");
+        assertThat(views.getLast()).isEqualTo(views.getFirst());
+    }
+
+    @Test
+    void thoughtsMoveWithTheirNodesWhenOnlyTheHeightOfTheStageChanges() {
+        browser.emulateViewport(1280, 1000);
+        openPlayground();
+        browser.evaluate("playground.page.actions.change('kill', [{do: 'crash', what: 5}])");
+        playUntil("document.querySelectorAll('.thought:not([hidden])').length > 0");
+        computeAhead(2000);
+        redraw();
+        String places = "[...document.querySelectorAll('.thought')].map(each => each.outerHTML)";
+        Object before = browser.evaluate(places);
+
+        browser.emulateViewport(1280, 600);
+        browser.await("playground.page.stage.h < 600 && innerHeight === 600");
+        redraw();
+
+        Object after = browser.evaluate(places);
+        assertThat(after).isNotEqualTo(before);
+        assertThat(browser.evaluate("(playground.page.show(), " + places + ")")).isEqualTo(after);
     }
 
     @Test
@@ -186,17 +236,15 @@ class SharedViewsIT extends PlaygroundFixture {
         long round = browser.evaluateLong("playground.page.textbook.round");
         String link = share("#textbook [data-act=share]");
         Path file = Files.writeString(folder.resolve("exercise.yaml"), share("#textbook [data-act=scenario]"));
-        Object byLink = browser.inNewTab(() -> {
+        browser.inNewTab(() -> {
             receive(link);
-            return browser.evaluate("shown.view()");
+            assertThat(browser.evaluate("shown.view()")).as("by link").isEqualTo(sent);
+            receive(file);
+            assertThat(browser.evaluate("(playground.page.textbook.go(" + round + "), shown.view())"))
+                    .as("by file")
+                    .isEqualTo(sent);
+            return null;
         });
-        assertThat(byLink).isEqualTo(sent);
-        Object byFile = browser.inNewTab(() -> {
-            receive(page());
-            openFile(file);
-            return browser.evaluate("(playground.page.textbook.go(" + round + "), shown.view())");
-        });
-        assertThat(byFile).isEqualTo(sent);
     }
 
     private void pressOn(String node, Keys key) {

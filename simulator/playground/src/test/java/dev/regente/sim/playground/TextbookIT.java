@@ -24,7 +24,7 @@ class TextbookIT extends PlaygroundFixture {
     }
 
     private void enter() {
-        open(page());
+        openPlayground();
         browser.click("#to-textbook");
         settle();
         interceptSaving();
@@ -176,7 +176,6 @@ class TextbookIT extends PlaygroundFixture {
         act("last");
         act("share");
         String link = saved("link");
-        browser.open("about:blank");
         open(link);
         browser.awaitText("#book-answer", "Leader: 0;");
         assertThat(browser.readText("#book-rules")).contains("its smallest id has won");
@@ -378,7 +377,6 @@ class TextbookIT extends PlaygroundFixture {
         assertThat(browser.readText("#book-caption")).contains("7 comes back.");
         act("share");
         String link = saved("link");
-        browser.open("about:blank");
         open(link.replace("#", "?lang=pt#"));
         assertThat(browser.readText("#book-caption")).contains("7 se recupera.");
         browser.emulatePhone();

@@ -137,7 +137,7 @@ public final class LiveServer implements AutoCloseable {
                 case "POST /describe" ->
                     InteractiveRunSession.describe(
                             YamlTree.parse("the request", request).text());
-                default -> session.reportState(0);
+                default -> session.reportState();
             };
             sendResponse(exchange, 200, "application/json", answer);
         } catch (InteractiveRunSession.StaleVersionException e) {

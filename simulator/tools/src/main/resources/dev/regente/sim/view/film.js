@@ -28,6 +28,7 @@ class Film {
     this.nodes = [];
     this.at = []; // the time of each event
     this.lines = []; // the trace line of each event
+    this.offsets = []; // where that line begins in the trace
     this.flights = []; // all messages, in the order of sending
     this.strays = []; // messages that take very long
     this.open = new Map(); // messages in transit, by number
@@ -41,7 +42,7 @@ class Film {
     this.end = 0;
     this.asked = null;
     this.usual = 1; // the usual latency of a message in this run
-    this.measured = 0;
+    this.usuals = []; // its value after each of the first arrivals: {at, usual}
     this.thoughts?.clear();
   }
 
@@ -58,6 +59,7 @@ class Film {
       const line = fresh.slice(at, to);
       if (line.startsWith('{"end":')) end = at;
       if (line) this.line(line);
+      if (this.offsets.length < this.at.length) this.offsets.push(this.length + at);
       at = to + 1;
     }
     this.parts.push(fresh.slice(0, end));
@@ -143,7 +145,10 @@ class Film {
       flight.lost = true; // dropped by hand, it is lost on its way; otherwise at a node that was down
       flight.share = e.what === "lost by hand" ? Math.min(0.9, Math.max(0.1, (at - flight.at) / this.usual)) : 1;
     }
-    else if (this.measured < 200 && at > flight.at) this.usual += (at - flight.at - this.usual) / ++this.measured;
+    else if (this.usuals.length < 200 && at > flight.at) {
+      this.usual += (at - flight.at - this.usual) / (this.usuals.length + 1);
+      this.usuals.push({at, usual: this.usual});
+    }
     if (at - flight.at > 8 * this.usual) this.strays.push(flight);
     if (flights.every(each => each.until < Infinity)) this.open.delete(e.message.id);
   }
@@ -218,6 +223,12 @@ class Film {
     return low - 1;
   }
 
+  /** Returns the usual latency until a moment. What is shown then must not depend on how much of the later run is known. */
+  usualAt(time) { return this.usuals[Math.max(0, Film.last(this.usuals, time))]?.usual ?? this.usual; }
+
+  /** Returns what the nodes, in these states, think at a time; see `Thoughts.at`. */
+  thoughtsAt(time, nodes) { return this.thoughts.at(time, nodes, this.usualAt(time)); }
+
   /** Returns the type of a message, with the id and the list that it carries round a textbook's ring. */
   static label({type, text}) {
     const [, node = "", ids = ""] = /RingMessage\[.*node=(?:n(\d+)|null), ids=\[([^\]]*)\]/.exec(text) || [];
@@ -248,7 +259,7 @@ class Film {
 
   /** Returns the visible messages at a time. A lost message stays visible for a while. */
   underWay(time) {
-    const seen = [], usual = this.usual;
+    const seen = [], usual = this.usualAt(time), recent = time - 10 * this.usual;
     const look = flight => {
       const gone = time - flight.at, whole = Math.min(flight.until, Math.max(this.end, flight.at + usual)) - flight.at || 1e-9;
       if (flight.at > time || gone > whole + (flight.lost ? usual * 0.7 : 0)) return;
@@ -256,8 +267,8 @@ class Film {
       seen.push({id: flight.id, from: flight.from, to: flight.to, type: flight.type, label: flight.label, quiet: flight.quiet, flight, progress,
         kind: flight.lost && gone >= whole ? "lost" : flight.quiet ? "heartbeat" : "election", broken: flight.lost ? Math.max(0, (gone - whole) / (usual * 0.7)) : 0});
     };
-    for (let k = Film.last(this.flights, time); k >= 0 && this.flights[k].at > time - 10 * usual; k--) look(this.flights[k]);
-    for (const flight of this.strays) if (flight.at <= time - 10 * usual) look(flight);
+    for (let k = Film.last(this.flights, time); k >= 0 && this.flights[k].at > recent; k--) look(this.flights[k]);
+    for (const flight of this.strays) if (flight.at <= recent) look(flight);
     return seen;
   }
 

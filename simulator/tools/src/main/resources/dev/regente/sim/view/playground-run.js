@@ -8,6 +8,8 @@ class Run {
   /** The latest time, in milliseconds, whose nanoseconds are still an exact number. */
   static LATEST = 9e9;
   static MAX_COURSES = 3;
+  /** The number of events from which the reader would notice that a change replays the run. */
+  static LONG = 20000;
   /** The steps of Undo that outlast the opening of another run. */
   static KEPT_STEPS = 30;
 
@@ -16,6 +18,7 @@ class Run {
     this.courses = [];
     this.undone = [];
     this.working = false;
+    this.at = null; // where the simulator is: at the end of a course, or at {course, nanos}; null if that is unknown
   }
 
   get course() { return this.courses[0]; }
@@ -56,7 +59,9 @@ class Run {
   }
 
   take(course, state) {
-    course.film.take(state.from, state.trace);
+    const from = Run.lengthOf(course, state.skipped) + state.from;
+    course.film.take(from, state.trace);
+    course.closingAt = from + state.trace.length - state.closing;
     if (course.film.whole) course.seen = course.film.end;
     course.over = state.over || !!state.stopped;
     course.stopped = state.stopped || "";
@@ -67,6 +72,9 @@ class Run {
     if (Run.mayChallenge(course.varies) && course.film.whole && !course.choices.length && course.film.result && !course.film.result.held) this.challenge = true;
   }
 
+  /** Returns the length of the trace of a course's first events. */
+  static lengthOf({film, closingAt}, events) { return events ? film.offsets[events] ?? closingAt : 0; }
+
   /** Brings the simulator to this course, if it is at another. */
   async reach(course) {
     if (this.at === course) return;
@@ -74,7 +82,10 @@ class Run {
     this.at = course;
   }
 
-  request({yaml, recording, choices, film}, brief) { return {yaml, run: recording, choices, at: Math.round(film.end * 1e6), brief}; }
+  /** A `brief` trace has no states, and skips the events that the course has. */
+  request({yaml, recording, choices, film}, brief, time = film.end) {
+    return {yaml, run: recording, choices, at: Math.round(time * 1e6), brief, skip: brief ? film.at.length : 0};
+  }
 
   /** Returns the trace with the states of all nodes, which only the details need. */
   async whole() {
@@ -91,7 +102,7 @@ class Run {
     const {course} = this, {film} = course, isLarge = film.nodes.length > 30;
     if (this.working || this.stalled) return;
     if (course.over || !film.whole && film.end - time > Run.AHEAD) {
-      if (isLarge) await this.prepare(film.events(time) - 1);
+      if (isLarge || film.at.length > Run.LONG) await this.prepare(film.events(time) - 1);
       return;
     }
     this.stalled = true; // after a failure, the next attempt waits until the reader continues
@@ -102,12 +113,12 @@ class Run {
     this.stalled = false;
   }
 
-  /** In a large cluster, lets the simulator prepare for a change at about this event. */
+  /** In a long run or a large cluster, lets the simulator prepare for a change at about this event. */
   async prepare(event) {
     const {course} = this;
     if (event < 0 || this.at !== course || Math.abs(event - course.prepared) < 1000) return;
     course.prepared = event;
-    await this.work(async () => this.take(course, await this.engine.act({do: "prepare", what: event, waiting: false})));
+    await this.work(async () => { course.prepared = (await this.engine.act({do: "prepare", what: event, waiting: false})).prepared; });
   }
 
   /**
@@ -117,23 +128,15 @@ class Run {
   async change(time, actions) {
     const old = this.course, known = old.film.whole ? old.film.end : old.seen;
     await this.work(async () => {
-      await this.reach(old);
-      let text = old.film.text, state = null;
-      const act = async (...all) => {
-        state = await this.engine.act(...all);
-        text = text.slice(0, state.from) + state.trace;
-      };
-      this.at = null;
-      const back = Run.branch(old.film, time);
-      if (typeof actions !== "function") await act(back, ...actions);
-      else {
-        await act(back);
-        await act(...actions(state.waiting));
+      let state = await this.branch(old, time, ...typeof actions === "function" ? [] : actions), {trace} = state;
+      if (typeof actions === "function") {
+        state = await this.engine.act(...actions(state.waiting));
+        trace = trace.slice(0, state.from) + state.trace;
       }
       const course = {film: new Film(new Thoughts()), seen: time, shown: time, changedAt: time, split: 0, prepared: -Infinity, yaml: old.yaml, recording: old.recording, varies: old.varies};
       course.film.whole = old.film.whole;
       course.film.before = old.film.cuts.filter(each => each.at <= time);
-      this.take(course, {...state, from: 0, trace: text});
+      this.take(course, {...state, skipped: 0, from: 0, trace: old.film.text.slice(0, Run.lengthOf(old, state.skipped)) + trace});
       this.at = course;
       old.split = time;
       old.seen = known;
@@ -144,18 +147,22 @@ class Run {
     });
   }
 
-  /** Returns the action that brings the simulator to a time. */
-  static branch(film, time) { return {do: "branch", what: Math.max(0, film.events(time) - 1), at: Math.round(time * 1e6)}; }
+  /** Brings the simulator to a time of a course, and executes actions there. The trace of the returned state skips the earlier events. */
+  async branch(course, time, ...actions) {
+    const {film} = course, events = Math.max(1, film.events(time)), at = Math.round(time * 1e6);
+    const isElsewhere = this.at !== course && !(this.at?.course === course && this.at.nanos === at);
+    this.at = null;
+    if (isElsewhere) await this.engine.open(this.request(course, true, Math.max(time, film.at[0])));
+    return this.engine.act({do: "branch", what: events - 1, at, skip: events}, ...actions);
+  }
 
   /** Returns the pending events at a time, with their ids. */
-  async waiting(time) {
-    let waiting = [];
-    await this.work(async () => {
-      await this.reach(this.course);
-      this.at = null;
-      ({waiting} = await this.engine.act(Run.branch(this.film, time)));
+  waiting(time) {
+    return this.work(async () => {
+      const {course} = this, {waiting} = await this.branch(course, time);
+      this.at = {course, nanos: Math.round(time * 1e6)};
+      return waiting;
     });
-    return waiting;
   }
 
   /** Makes an old course the present one again. */

@@ -152,7 +152,7 @@ class Playground {
     course.shown = Math.max(course.shown || 0, this.time);
     this.run.ahead(this.time).catch(error => { this.playing = false; this.sayPlaying(); this.fail(error); });
     this.tell();
-    const sight = [this.time, film.end, this.told, this.run.courses.length, this.run.undone.length, this.tried.size, this.run.challenge, this.run.course.over, this.playing, Words.language, document.documentElement.dataset.theme, innerWidth, this.thinks].join();
+    const sight = [this.time, film.end, this.told, this.run.courses.length, this.run.undone.length, this.tried.size, this.run.challenge, this.run.course.over, this.playing, Words.language, document.documentElement.dataset.theme, innerWidth, this.stage.w, this.stage.h, this.thinks].join();
     if (sight === this.sight) return; // nothing has changed
     this.sight = sight;
     this.show();
@@ -263,7 +263,7 @@ class Playground {
     }
     this.$("heal").hidden = film.cutsAt(time).length === 0;
     this.$("undo").hidden = this.run.undone.length === 0;
-    this.bubbles.show(this.thinks && nodes.length <= Stage.FEW ? film.thoughts.at(time, nodes, film.usual) : []);
+    this.bubbles.show(this.thinks && nodes.length <= Stage.FEW ? film.thoughtsAt(time, nodes) : []);
   }
 
   /** Scrolls a list, and not the page, until this item is in its middle. */
@@ -295,7 +295,8 @@ class Playground {
     const known = film.moments.length + (course.over ? 0.5 : 0); // counts the end of the run as one more event
     if (this.told === known) return;
     const began = performance.now();
-    if (film.at.length > 5000 && this.playing && began < this.tellsAfter) return; // for a long run this takes longer than a frame
+    const grows = this.told >= 0 && (this.playing || film.whole && !course.over);
+    if (film.at.length > 5000 && grows && began < this.tellsAfter) return; // for a long run this takes longer than a frame
     this.told = known;
     this.story = Story.of(new RunTrace(film.text), true).map(each => ({...each, time: each.kind === "end" ? film.end : each.at / 1e6})).filter(each => each.kind !== "end" || course.over);
     const list = this.$("story").querySelector("ol");
@@ -441,7 +442,7 @@ class Playground {
       get leaders() { return page.run.film.leaders(page.time).map(reign => reign.node); },
       node: id => page.run.film.node(id, page.time),
       /** Returns all that the nodes have thought until now, each thought once. */
-      get thoughts() { return [...new Set(page.run.film.moments.filter(time => time <= page.time).flatMap(time => page.run.film.thoughts.at(time, page.nodesAt(time), page.run.film.usual).map(each => each.id + ": " + each.text)))]; },
+      get thoughts() { return [...new Set(page.run.film.moments.filter(time => time <= page.time).flatMap(time => page.run.film.thoughtsAt(time, page.nodesAt(time)).map(each => each.id + ": " + each.text)))]; },
       /** Returns the whole run as the text of a `.run` file. */
       recording: () => page.save().then(state => state.file.text),
       /** Returns this page with the present run in it. */

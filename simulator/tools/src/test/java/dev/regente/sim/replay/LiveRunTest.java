@@ -250,7 +250,7 @@ class LiveRunTest {
         InteractiveRun run = live();
         run.applyMove(Move.Action.CRASH, 1, 0);
         RunFile saved = RunFile.parse(run.finishAndRecord().toText());
-        InteractiveRun opened = InteractiveRun.of(saved, false);
+        InteractiveRun opened = InteractiveRun.of(saved, false, 0);
         assertThat(opened.isOver()).isTrue();
         assertThat(opened.getOrComputeOutcome().fingerprint()).isEqualTo(saved.fingerprint());
         assertThat(opened.moves()).isEqualTo(run.moves());
@@ -275,33 +275,5 @@ class LiveRunTest {
         assertThat(Move.parse("12 happen -345").what()).as("an atomic request").isEqualTo(-345);
         assertThatThrownBy(() -> Move.parse("12 burn 3")).hasMessageContaining("is not a valid manual step");
         assertThatThrownBy(() -> Move.parse("-1 lose 3")).hasMessageContaining("is not a valid manual step");
-    }
-
-    /** A prepared return gives the same run as one from the start: before, between and after the moves, and in pieces. */
-    @Test
-    void preparedReturnLeadsToTheSameRun() throws IOException {
-        for (long event : new long[] {40, 119, 120, 121, 200, 399}) {
-            InteractiveRun plain = live(0);
-            InteractiveRun prepared = live(0);
-            for (InteractiveRun run : List.of(plain, prepared)) {
-                run.advanceByEvents(120 - run.simulation().events());
-                run.applyMove(Move.Action.CRASH, 5, 0);
-                run.advanceByEvents(100);
-                run.applyMove(Move.Action.CUT, 4, 3);
-                run.advanceByEvents(300);
-            }
-            String before = prepared.trace();
-            prepared.prepareRewind(30, 10);
-            prepared.prepareRewind(event, 25);
-            prepared.prepareRewind(event, 1000);
-            assertThat(prepared.trace()).isEqualTo(before);
-            for (InteractiveRun run : List.of(plain, prepared)) {
-                run.rewindToEvent(event);
-                run.applyMove(Move.Action.CRASH, 2, 0);
-                run.advanceByEvents(200);
-            }
-            assertThat(prepared.trace()).as("event " + event).isEqualTo(plain.trace());
-            assertThat(prepared.moves()).isEqualTo(plain.moves());
-        }
     }
 }
