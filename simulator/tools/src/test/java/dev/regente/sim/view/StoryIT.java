@@ -85,11 +85,18 @@ class StoryIT {
         server.start();
     }
 
+    /** Most tests only call the page's functions, and share it. One that changes the page calls {@link #spoilPage}. */
     @BeforeEach
     void visit() {
-        browser = Browser.startFreshSession("en");
-        browser.open("http://127.0.0.1:" + server.getAddress().getPort() + "/page.html");
-        browser.await("!!window.regente && regente.ready");
+        browser = Browser.resumeSession("en", "window.isUnchanged === true");
+        if (!Boolean.TRUE.equals(browser.evaluate("window.isUnchanged"))) {
+            browser.open("http://127.0.0.1:" + server.getAddress().getPort() + "/page.html");
+            browser.await("window.isUnchanged = !!window.regente && regente.ready");
+        }
+    }
+
+    private void spoilPage() {
+        browser.executeScript("window.isUnchanged = false");
     }
 
     @AfterAll
@@ -443,6 +450,7 @@ class StoryIT {
 
     @Test
     void keysOfAPresenterStepThroughTheStory() {
+        spoilPage();
         browser.evaluate("regente.view('story')");
         browser.pressKeys(Keys.HOME);
         assertThat(browser.readText("#says")).isEqualTo("5 nodes start");
@@ -472,6 +480,7 @@ class StoryIT {
 
     @Test
     void shortenedStoryTellsWhoStepsDownAfterTwoLeaders() {
+        spoilPage();
         browser.executeScript("Story.MOST = 4");
         assertThat(storyOf("a-lossy-network-makes-two-coordinators", "en"))
                 .doesNotContain("hears no leader")

@@ -3,11 +3,9 @@ package dev.regente.sim.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.election.Election;
 import dev.regente.election.observe.TraceLog;
-import dev.regente.page.Browser;
 import dev.regente.sim.cli.SimCommand;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -22,16 +20,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** The page shows what the trace contains, also for a run of more than 100,000 events. */
-@Tag("browser")
-class ViewerIT {
-    private static final ObjectMapper JSON = new ObjectMapper();
+class ViewerIT extends ViewerFixture {
     private static final String LARGE = """
             name: a hundred thousand events
             seed: 5
@@ -41,57 +34,6 @@ class ViewerIT {
             faults:
               - { every: { exponential: 9s }, pick: { crash-restart: 3, isolate-one: 2, pause-one: 1, crash-leader: 2 }, until: 1090s }
             """;
-
-    @TempDir
-    static Path folder;
-
-    private Browser browser;
-
-    @BeforeEach
-    void visit() {
-        browser = Browser.startFreshSession("en");
-        browser.resizeWindow(1600, 950);
-    }
-
-    /** Opens a page and waits until its trace is loaded. */
-    private void show(String url) {
-        browser.open(url);
-        browser.await("!!window.regente && (window.regente.ready || !!window.regente.failed)");
-        assertThat(browser.evaluate("window.regente.failed || null"))
-                .as("what the page says has failed")
-                .isNull();
-        browser.evaluate("regente.view('events')");
-    }
-
-    /** Opens the page of a run, and returns the lines of its trace. A scenario runs only once. */
-    private List<JsonNode> open(String scenario) throws IOException {
-        String name = Path.of(scenario).getFileName().toString();
-        Path html = folder.resolve(name + ".html");
-        Path trace = folder.resolve(name + ".jsonl");
-        if (!Files.exists(html)) {
-            int status = SimCommand.createCommandLine()
-                    .execute(
-                            "run",
-                            scenario,
-                            "--html",
-                            html.toString(),
-                            "--trace",
-                            trace.toString(),
-                            "--failures",
-                            folder.resolve("failures").toString());
-            assertThat(status).isLessThan(2);
-        }
-        show(html.toUri().toString());
-        List<JsonNode> lines = new ArrayList<>();
-        for (String line : Files.readAllLines(trace)) {
-            lines.add(JSON.readTree(line));
-        }
-        return lines;
-    }
-
-    private static List<JsonNode> events(List<JsonNode> lines) {
-        return lines.stream().filter(line -> line.has("kind")).toList();
-    }
 
     @Test
     void seedIsShownWithAllItsDigits() throws IOException {
@@ -180,86 +122,6 @@ class ViewerIT {
             }
         }
         return state;
-    }
-
-    @Test
-    void stepsFiltersAndSearchAgreeWithTheTraceInBothLanguages() throws IOException {
-        List<JsonNode> lines = open("a-partition-makes-two-leaders");
-        List<JsonNode> events = events(lines);
-        JsonNode finding =
-                lines.stream().filter(line -> line.has("violation")).findFirst().orElseThrow();
-
-        assertThat(browser.evaluateLong("regente.selected"))
-                .as("it opens where something was broken")
-                .isEqualTo(finding.get("event").asLong());
-        assertThat(browser.readText("#event"))
-                .contains(
-                        "n2 leads",
-                        "timer ANSWER",
-                        "Nodes 3, 4 and 5 have higher numbers, but did not answer.",
-                        "one-leader-at-a-time");
-        assertThat(browser.readText("#state")).contains("leader", "electing");
-        browser.saveScreenshot("split");
-
-        browser.pressKeys(Keys.HOME);
-        assertThat(browser.readText("#event")).contains("n1 starts");
-        browser.pressKeys(Keys.ARROW_RIGHT);
-        assertThat(browser.readText("#event")).contains("n2 starts");
-        browser.pressKeys("e");
-        JsonNode first = events.stream()
-                .filter(event -> event.path("notices").toString().contains("\"Elected["))
-                .findFirst()
-                .orElseThrow();
-        assertThat(browser.evaluateLong("regente.selected"))
-                .isEqualTo(first.get("event").asLong());
-        browser.pressKeys("v");
-        assertThat(browser.evaluateLong("regente.selected"))
-                .isEqualTo(finding.get("event").asLong());
-
-        browser.replaceFieldText("#search", "COORDINATOR");
-        long coordinators = events.stream()
-                .filter(event -> event.findValuesAsText("type").contains("COORDINATOR"))
-                .count();
-        browser.await("regente.visible === " + coordinators);
-        assertThat(browser.readText("#found"))
-                .isEqualTo(
-                        coordinators + " of " + String.format(java.util.Locale.ROOT, "%,d", events.size()) + " events");
-        assertThat(browser.readText("#rows")).contains("COORDINATOR");
-        browser.pressKeys(Keys.ENTER);
-        browser.pressKeys(Keys.ESCAPE);
-        browser.await("regente.visible === regente.size");
-
-        browser.click("#filter-kinds summary");
-        browser.click("#filter-kinds input[data-name=received]");
-        long others = events.stream()
-                .filter(event -> !event.get("kind").asText().equals("received"))
-                .count();
-        assertThat(browser.evaluateLong("regente.visible")).isEqualTo(others);
-        browser.click("#filter-kinds input[data-name=received]");
-        browser.click("#picture");
-        browser.pressKeys("1");
-        assertThat(browser.evaluateLong("regente.visible"))
-                .isEqualTo(events.stream()
-                        .filter(event -> event.path("node").asInt() != 1)
-                        .count());
-        browser.pressKeys("1");
-
-        browser.evaluate("regente.select(" + finding.get("event") + ")");
-        browser.pressKeys("l");
-        assertThat(browser.evaluate("regente.language")).isEqualTo("pt");
-        assertThat(browser.readText("#event"))
-                .contains(
-                        "n2 lidera",
-                        "temporizador ANSWER",
-                        "Os nós 3, 4 e 5 têm números maiores, mas não responderam.",
-                        "fora das hipóteses");
-        assertThat(browser.readText("header")).contains("nós", "semente", "English");
-        browser.pressKeys("l");
-        assertThat(browser.readText("header")).contains("Português");
-        browser.pressKeys("?");
-        assertThat(browser.readText("#help")).contains("next, previous election");
-        browser.pressKeys(Keys.ESCAPE);
-        assertThat(browser.drainConsoleErrors()).isEmpty();
     }
 
     @Test
