@@ -16,6 +16,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.net.LoopbackPorts;
+import dev.regente.support.ClusterTimes;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -159,8 +160,7 @@ class AttachmentIT {
             Attachment<Long> counter2 = counter(1, seen2);
             try (Election n1 = nodeBuilder(1, peers).attach(counter1).build().start();
                     Election n2 = nodeBuilder(2, peers).attach(counter2).build().start()) {
-                await(() -> n1.isLeader() || n2.isLeader(), () -> "a leader");
-                boolean firstLeads = n1.isLeader();
+                boolean firstLeads = AwaitElection.awaitVoters(List.of(n1, n2)) == 1;
                 Election leader = firstLeads ? n1 : n2;
                 Attachment<Long> counter = firstLeads ? counter1 : counter2;
                 List<Notice> own = firstLeads ? seen1 : seen2;
@@ -292,12 +292,10 @@ class AttachmentIT {
     }
 
     private ElectionBuilder nodeBuilder(int id, String peers) {
-        return Election.builder("counters")
+        return ElectionCluster.setTimes(Election.builder("counters"), ClusterTimes.LONG)
                 .node(id)
                 .peers(peers)
                 .safety(Safety.TOKENS)
-                .heartbeat(Duration.ofMillis(50))
-                .timeout(Duration.ofSeconds(10)) // no pause of a busy machine ends a lead
                 .data(directory.resolve("n" + id));
     }
 }

@@ -2,10 +2,11 @@ package dev.regente.election;
 
 import static dev.regente.support.Await.await;
 
+import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
-import java.util.HashMap;
+import dev.regente.support.NodeView;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Waits for states of real elections. A wait that hangs fails with the explanations of the elections. */
@@ -17,29 +18,23 @@ public final class AwaitElection {
         await(() -> condition.test(election), election::explain);
     }
 
-    /**
-     * Waits until these voters are connected to each other, have their votes, and follow the same leader in the same term. To know the
-     * leader is not enough before a node is stopped: a new disk that starts late gets its vote only when all others have answered it.
-     */
-    public static void awaitVoters(List<Election> nodes) {
-        await(
-                () -> nodes.stream().allMatch(node -> votes(node, nodes)),
-                () -> nodes.stream().map(Election::explain).toList());
+    /** Waits until these nodes can vote and follow one of them. Returns the number of that leader. */
+    public static int awaitVoters(List<Election> nodes) {
+        return NodeView.awaitLeader(
+                () -> nodes.stream().map(AwaitElection::view).toList());
     }
 
-    private static boolean votes(Election node, List<Election> all) {
-        Map<String, String> details = new HashMap<>();
-        node.explain().details().forEach(detail -> details.put(detail.name(), detail.value()));
+    static NodeView view(Election node) {
+        Explanation state = node.explain();
         Leadership known = node.leadership();
-        return known.leader().isPresent()
-                && !details.containsKey("mute")
-                && all.stream()
-                        .filter(other -> other != node)
-                        .allMatch(other -> "connected"
-                                        .equals(details.get(
-                                                other.config().self().toString()))
-                                && other.leadership().leader().equals(known.leader())
-                                && other.leadership().term() == known.term());
+        return new NodeView(
+                node.config().self().number(),
+                known.leader().map(NodeId::number).orElse(0),
+                known.term(),
+                node.isLeader(),
+                state.detail(Explanation.NON_VOTING).isEmpty() && !state.key().equals(Explanation.DOES_NOT_ANSWER),
+                peer -> state.detail("n" + peer).equals(Optional.of("connected")),
+                state);
     }
 
     /** Waits until the leader would accept a transfer to this node, or to any if that is 0. */

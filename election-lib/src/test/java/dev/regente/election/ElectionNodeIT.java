@@ -2,14 +2,11 @@ package dev.regente.election;
 
 import static dev.regente.election.AwaitElection.awaitExplanation;
 import static dev.regente.election.AwaitElection.awaitState;
-import static dev.regente.election.AwaitElection.awaitVoters;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.kernel.NodeId;
-import dev.regente.election.net.LoopbackPorts;
-import java.io.IOException;
+import dev.regente.support.ClusterTimes;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +20,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,12 +33,9 @@ class ElectionNodeIT {
     @TempDir
     Path directory;
 
-    private String peers;
-    private Safety safety = Safety.LEASED;
-    /** Outlasts the pauses of a busy machine. */
-    private Duration lease = Duration.ofSeconds(10);
+    @AutoClose
+    private ElectionCluster cluster;
 
-    private final Map<Integer, ElectionNode> nodes = new TreeMap<>();
     /** The callbacks of each election on each node, with keys such as "n1 duty-1". */
     private final Map<String, List<String>> calls = new ConcurrentHashMap<>();
     /** The node that was elected with each token. Rule S1: a token of an election has one holder. */
@@ -48,44 +44,28 @@ class ElectionNodeIT {
     private final Set<String> twoHolders = ConcurrentHashMap.newKeySet();
 
     @BeforeEach
-    void chooseAddresses() throws IOException {
-        peers = LoopbackPorts.peers(3);
+    void createCluster() throws Exception {
+        cluster = new ElectionCluster("duties", directory, 3);
     }
 
     @AfterEach
     void closeAll() {
-        nodes.values().forEach(ElectionNode::close);
+        cluster.stopAll();
         assertThat(twoHolders).as("tokens with two holders").isEmpty();
     }
 
-    private ElectionBuilder describe(int id) {
-        return Election.builder("duties")
-                .node(id)
-                .peers(peers)
-                .safety(safety)
-                .heartbeat(Duration.ofMillis(60))
-                .timeout(Duration.ofMillis(500))
-                .lease(lease)
-                .data(directory.resolve("n" + id));
-    }
-
     private ElectionNode start(int id) throws ElectionStartException {
-        ElectionNode node = describe(id).buildNode().start();
-        nodes.put(id, node);
-        return node;
+        return cluster.startHost(cluster.builder(id));
     }
 
     /** A cluster of one node, which keeps nothing on a disk. */
     private ElectionNode startAlone() throws ElectionStartException {
-        ElectionNode node =
-                SingleNode.builder("duties").volatileData().buildNode().start();
-        nodes.put(1, node);
-        return node;
+        return cluster.startHost(SingleNode.builder("duties").volatileData());
     }
 
     private NamedElectionBuilder describe(int id, String name) {
         List<String> recorded = calls.computeIfAbsent("n" + id + " " + name, any -> new CopyOnWriteArrayList<>());
-        return nodes.get(id)
+        return cluster.host(id)
                 .election(name)
                 .onElected(lead -> {
                     recorded.add("elected " + lead.token());
@@ -110,43 +90,19 @@ class ElectionNodeIT {
     }
 
     private Election on(int id, String name) {
-        return nodes.get(id).find(name).orElseThrow();
-    }
-
-    /** The leader on which all these nodes agree and which leads, or 0. */
-    private int leaderOf(String name, List<Integer> ids) {
-        int leader = 0;
-        for (int id : ids) {
-            int known = on(id, name).leadership().leader().map(NodeId::number).orElse(-1);
-            if (known < 0 || (leader != 0 && known != leader)) {
-                return 0;
-            }
-            leader = known;
-        }
-        return ids.contains(leader) && on(leader, name).isLeader() ? leader : 0;
+        return cluster.host(id).find(name).orElseThrow();
     }
 
     /** Waits until these nodes vote for one of them in each election, and returns what each leader says of itself. */
-    private Map<String, Leadership> awaitAgreement(List<String> names, List<Integer> ids) throws Exception {
+    private Map<String, Leadership> awaitAgreement(List<String> names, int... ids) {
         Map<String, Leadership> leaders = new TreeMap<>();
         for (String name : names) {
-            List<Election> voters = ids.stream().map(id -> on(id, name)).toList();
-            awaitVoters(voters);
-            await(
-                    () -> {
-                        int leader = leaderOf(name, ids);
-                        leaders.put(
-                                name,
-                                on(leader == 0 ? ids.get(0) : leader, name).leadership());
-                        return leader != 0 && leaders.get(name).self();
-                    },
-                    () -> name + ": " + voters.stream().map(Election::explain).toList());
+            await(name, () -> {
+                leaders.put(name, on(cluster.awaitLeader(name, ids), name).leadership());
+                return leaders.get(name).self();
+            });
         }
         return leaders;
-    }
-
-    private int awaitLeader(String name, List<Integer> ids) throws Exception {
-        return number(awaitAgreement(List.of(name), ids).get(name));
     }
 
     private static int number(Leadership leadership) {
@@ -155,7 +111,8 @@ class ElectionNodeIT {
 
     @Test
     void manyElectionsAreSpreadAndSurviveNodeFailureAndRestart() throws Exception {
-        lease = Duration.ofSeconds(3); // the failover waits for it
+        // The failover waits for the end of the lease.
+        cluster.useTimes(ClusterTimes.SHORT.withLease(Duration.ofSeconds(3)));
         List<String> names = names(200);
         for (int id = 1; id <= 3; id++) {
             start(id);
@@ -163,14 +120,14 @@ class ElectionNodeIT {
         for (int id = 1; id <= 3; id++) {
             open(id, names);
         }
-        Map<String, Leadership> before = awaitAgreement(names, List.of(1, 2, 3));
+        Map<String, Leadership> before = awaitAgreement(names, 1, 2, 3);
         assertThat(before.values().stream().map(ElectionNodeIT::number).distinct())
                 .as("the duties are spread")
                 .containsExactlyInAnyOrder(1, 2, 3);
 
         // for the others this is like a kill: connections close, and no more messages arrive
-        nodes.get(3).isolate(true);
-        awaitAgreement(names, List.of(1, 2)).forEach((name, now) -> {
+        cluster.host(3).isolate(true);
+        awaitAgreement(names, 1, 2).forEach((name, now) -> {
             if (number(before.get(name)) == 3) {
                 assertThat(now.term()).as(name).isGreaterThan(before.get(name).term());
             } else {
@@ -178,15 +135,15 @@ class ElectionNodeIT {
             }
         });
 
-        nodes.get(3).isolate(false);
-        Map<String, Leadership> highest = awaitAgreement(names, List.of(1, 2, 3));
+        cluster.host(3).isolate(false);
+        Map<String, Leadership> highest = awaitAgreement(names, 1, 2, 3);
 
-        nodes.values().forEach(ElectionNode::close);
+        cluster.stopAll();
         for (int id = 1; id <= 3; id++) {
             start(id);
             open(id, names);
         }
-        awaitAgreement(names, List.of(1, 2, 3))
+        awaitAgreement(names, 1, 2, 3)
                 .forEach((name, now) -> assertThat(now.term())
                         .as(name)
                         .isGreaterThan(highest.get(name).term()));
@@ -199,7 +156,7 @@ class ElectionNodeIT {
             start(id);
             open(id, names);
         }
-        Map<String, Leadership> leaders = awaitAgreement(names, List.of(1, 2, 3));
+        Map<String, Leadership> leaders = awaitAgreement(names, 1, 2, 3);
         String moved = names.get(0);
         int old = number(leaders.get(moved));
         int target = old % 3 + 1;
@@ -211,22 +168,9 @@ class ElectionNodeIT {
                 () -> "not all leaders were told: " + calls);
         Map<String, List<String>> before = new TreeMap<>();
         calls.forEach((name, all) -> before.put(name, List.copyOf(all)));
-        await(
-                () -> {
-                    try {
-                        return on(old, moved)
-                                        .handOff(target)
-                                        .get(5, TimeUnit.MINUTES)
-                                        .done()
-                                || on(target, moved).isLeader();
-                    } catch (Exception e) {
-                        throw new AssertionError(e);
-                    }
-                },
-                () -> "n" + old + ": " + on(old, moved).explain());
-        await(
-                () -> leaderOf(moved, List.of(1, 2, 3)) == target,
-                () -> "no hand-off: " + on(target, moved).explain());
+        AwaitElection.awaitSuccessor(on(old, moved), target);
+        assertThat(on(old, moved).handOff(target).join().done()).isTrue();
+        assertThat(cluster.awaitLeader(moved, 1, 2, 3)).isEqualTo(target);
         calls.forEach((name, all) -> {
             if (!name.endsWith(" " + moved)) {
                 assertThat(all).as(name).isEqualTo(before.get(name));
@@ -238,20 +182,22 @@ class ElectionNodeIT {
 
     @Test
     void electionsCanBeOpenedAndClosedInAnyOrder() throws Exception {
+        // An election that is not open on all nodes listens for a leader for one timeout.
+        cluster.useTimes(ClusterTimes.LONG.withTimeout(ClusterTimes.SHORT.timeout()));
         for (int id = 1; id <= 3; id++) {
             start(id);
         }
         open(1, List.of("early"));
         open(2, List.of("late"));
         open(2, List.of("early"));
-        awaitAgreement(List.of("early"), List.of(1, 2));
+        awaitAgreement(List.of("early"), 1, 2);
         assertThat(on(2, "late").leadership().leader())
                 .as("one of three has no majority")
                 .isEmpty();
         assertThat(on(2, "late").explain().toString()).contains("n1=connected, but the election is not open there");
         open(3, List.of("late", "early"));
-        int late = awaitLeader("late", List.of(2, 3));
-        int leader = awaitLeader("early", List.of(1, 2, 3));
+        int late = cluster.awaitLeader("late", 2, 3);
+        int leader = cluster.awaitLeader("early", 1, 2, 3);
         Election old = on(leader, "early");
         long token = old.lead().orElseThrow().token();
 
@@ -259,16 +205,13 @@ class ElectionNodeIT {
         assertThat(calls.get("n" + leader + " early")).last().asString().isEqualTo("revoked " + token + " CLOSED");
         assertThat(old.isLeader()).isFalse();
         assertThat(old.handOff(0).get(5, TimeUnit.MINUTES).reason()).isEqualTo("closed");
-        assertThat(nodes.get(leader).find("early")).isEmpty();
-        List<Integer> rest = new ArrayList<>(List.of(1, 2, 3));
-        rest.remove(Integer.valueOf(leader));
-        awaitAgreement(List.of("early"), rest);
-        assertThat(awaitLeader("late", List.of(2, 3))).isEqualTo(late);
+        assertThat(cluster.host(leader).find("early")).isEmpty();
+        cluster.awaitLeader(
+                "early", IntStream.of(1, 2, 3).filter(id -> id != leader).toArray());
+        assertThat(cluster.awaitLeader("late", 2, 3)).isEqualTo(late);
         // when it is opened again, it remembers its promises and follows
         open(leader, List.of("early"));
-        assertThat(awaitAgreement(List.of("early"), List.of(1, 2, 3))
-                        .get("early")
-                        .term())
+        assertThat(awaitAgreement(List.of("early"), 1, 2, 3).get("early").term())
                 .isGreaterThan(token);
     }
 
@@ -309,7 +252,7 @@ class ElectionNodeIT {
     void eligibilityCheckOfNodeRunsOnOneThreadForAllElections() throws Exception {
         AtomicReference<Eligibility> database = new AtomicReference<>(Eligibility.eligible());
         Set<Thread> threads = ConcurrentHashMap.newKeySet();
-        ElectionNode node = SingleNode.builder("duties")
+        ElectionNode node = cluster.startHost(SingleNode.builder("duties")
                 .volatileData()
                 .eligibleWhen(
                         () -> {
@@ -317,10 +260,7 @@ class ElectionNodeIT {
                             return database.get();
                         },
                         Duration.ofMillis(20),
-                        Duration.ofSeconds(5))
-                .buildNode()
-                .start();
-        nodes.put(1, node);
+                        Duration.ofSeconds(5)));
         List<String> names = names(300);
         names.forEach(name -> node.election(name).open());
         await(() -> node.elections().stream().allMatch(Election::isLeader), () -> "not all lead");
@@ -387,7 +327,7 @@ class ElectionNodeIT {
     }
 
     private WeakReference<Election> openAndClose() {
-        Election election = nodes.get(1).election("once").open();
+        Election election = cluster.host(1).election("once").open();
         election.handOff(0).join();
         election.close();
         return new WeakReference<>(election);
@@ -395,21 +335,21 @@ class ElectionNodeIT {
 
     @Test
     void invalidOpenIsRejected() throws Exception {
-        ElectionNode unstarted = describe(1).buildNode();
+        ElectionNode unstarted = cluster.builder(1).buildNode();
         assertThatThrownBy(() -> unstarted.election("a").open())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("not started");
         start(1);
         open(1, List.of("a"));
-        assertThatThrownBy(() -> nodes.get(1).election("a").open())
+        assertThatThrownBy(() -> cluster.host(1).election("a").open())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("open on this node already");
-        assertThatThrownBy(() -> nodes.get(1).election("")).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> describe(2).onElected(lead -> {}).buildNode())
+        assertThatThrownBy(() -> cluster.host(1).election("")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> cluster.builder(2).onElected(lead -> {}).buildNode())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("onElected");
-        nodes.get(1).close();
-        assertThatThrownBy(() -> nodes.get(1).election("b").open())
+        cluster.host(1).close();
+        assertThatThrownBy(() -> cluster.host(1).election("b").open())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("stopped");
     }

@@ -2,12 +2,10 @@ package dev.regente.election;
 
 import static dev.regente.election.AwaitElection.awaitExplanation;
 import static dev.regente.election.AwaitElection.awaitState;
-import static dev.regente.election.AwaitElection.awaitVoters;
-import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.ElectionEvent.Kind;
-import dev.regente.election.net.LoopbackPorts;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,60 +27,39 @@ class EventPairsIT {
     @TempDir
     Path directory;
 
-    private final Map<Integer, Election> nodes = new TreeMap<>();
+    @AutoClose
+    private ElectionCluster cluster;
+
     private final Map<Integer, List<ElectionEvent>> events = new TreeMap<>();
     private final Map<Integer, List<String>> calls = new TreeMap<>();
 
-    @AfterEach
-    void closeAll() {
-        nodes.values().forEach(Election::close);
+    @BeforeEach
+    void createCluster() throws Exception {
+        cluster = new ElectionCluster("pairs", directory, 3);
+        cluster.useTimes(ClusterTimes.SHORT);
+        cluster.configure(this::record);
     }
 
-    private void start(int id, String peers, Safety safety) throws ElectionStartException {
+    private void record(int id, ElectionBuilder node) {
         List<ElectionEvent> seen = new CopyOnWriteArrayList<>();
         List<String> called = new CopyOnWriteArrayList<>();
         events.put(id, seen);
         calls.put(id, called);
-        nodes.put(
-                id,
-                Election.builder("pairs")
-                        .node(id)
-                        .peers(peers)
-                        .safety(safety)
-                        .heartbeat(Duration.ofMillis(50))
-                        .timeout(Duration.ofMillis(300))
-                        .lease(Duration.ofMillis(300))
-                        .data(directory.resolve("n" + id))
-                        .listener(seen::add)
-                        .onElected(lead -> called.add("+" + (lead.hasToken() ? lead.token() : 0)))
-                        .onRevoked((lead, why) -> called.add("-" + (lead.hasToken() ? lead.token() : 0)))
-                        .build()
-                        .start());
-    }
-
-    private int awaitLeader(int except) throws Exception {
-        List<Integer> leaders = new ArrayList<>();
-        await(
-                () -> {
-                    nodes.keySet().stream()
-                            .filter(id -> id != except && nodes.get(id).isLeader())
-                            .forEach(leaders::add);
-                    return !leaders.isEmpty();
-                },
-                () -> "nobody leads but " + except);
-        return leaders.get(0);
+        node.listener(seen::add)
+                .onElected(lead -> called.add("+" + (lead.hasToken() ? lead.token() : 0)))
+                .onRevoked((lead, why) -> called.add("-" + (lead.hasToken() ? lead.token() : 0)));
     }
 
     private void awaitNoLead(int id) throws Exception {
         List<String> called = calls.get(id);
         awaitState(
-                nodes.get(id),
+                cluster.node(id),
                 node -> !called.isEmpty() && called.get(called.size() - 1).startsWith("-"));
     }
 
     /** Repeats the hand-off until it succeeds: one follower was isolated, and the other has just stepped down. */
     private void handOff(int leader) throws Exception {
-        awaitState(nodes.get(leader), node -> node.handOff(0).join().done() || !node.isLeader());
+        awaitState(cluster.node(leader), node -> node.handOff(0).join().done() || !node.isLeader());
     }
 
     @ParameterizedTest
@@ -89,22 +67,18 @@ class EventPairsIT {
             value = Safety.class,
             names = {"TOKENS", "LEASED"})
     void everyLeadHasOneElectedAndOneRevokedEvent(Safety safety) throws Exception {
-        String peers = LoopbackPorts.peers(3);
-        for (int id = 1; id <= 3; id++) {
-            start(id, peers, safety);
-        }
-        awaitVoters(List.copyOf(nodes.values()));
-        int first = awaitLeader(0);
-        nodes.get(first).control().isolate(true);
+        cluster.configure((_, node) -> node.safety(safety));
+        int first = cluster.startAll();
+        cluster.node(first).control().isolate(true);
         awaitNoLead(first);
-        int second = awaitLeader(first);
-        nodes.get(first).control().isolate(false);
-        nodes.get(second).stepDown(Duration.ofSeconds(2));
-        int third = awaitLeader(second);
+        int second = cluster.awaitLeader(cluster.others(first));
+        cluster.node(first).control().isolate(false);
+        cluster.node(second).stepDown(Duration.ofSeconds(2));
+        int third = cluster.awaitLeader(cluster.others(second));
         handOff(third);
         // the target must still win the election, and may fail
-        awaitLeader(0);
-        nodes.values().forEach(Election::close);
+        cluster.awaitLeader();
+        cluster.stopAll();
 
         TreeSet<String> reasons = new TreeSet<>();
         TreeSet<Long> tokens = new TreeSet<>();
@@ -145,10 +119,9 @@ class EventPairsIT {
 
     @Test
     void explanationContainsQuorumAndLatestExplanation() throws Exception {
-        String peers = LoopbackPorts.peers(3);
-        start(1, peers, Safety.LEASED);
-        awaitExplanation(nodes.get(1), "lately=");
-        assertThat(nodes.get(1).explain().toString())
+        cluster.start(1);
+        awaitExplanation(cluster.node(1), "lately=");
+        assertThat(cluster.node(1).explain().toString())
                 .startsWith("no-leader, ")
                 .contains("voters=3, needed=2, reachable=1, n2=", ", n3=", "lately=(", "latelyMillisAgo=");
     }

@@ -3,12 +3,13 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.net.LoopbackPorts;
+import dev.regente.election.net.Address;
 import dev.regente.election.net.SharedKeyFile;
 import dev.regente.election.observe.Health;
 import dev.regente.election.runtime.CapturedLog;
 import dev.regente.election.runtime.FoundingHost;
 import dev.regente.election.runtime.StoppedNode;
+import dev.regente.support.ClusterTimes;
 import dev.regente.support.ReleasedLibraries;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,9 +25,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,46 +40,27 @@ class FoundingIT {
     @TempDir
     Path directory;
 
-    private final Map<Integer, AutoCloseable> running = new TreeMap<>();
-    private final Map<Integer, Election> elections = new TreeMap<>();
+    private ElectionCluster cluster;
+    /** The running nodes of earlier releases. */
+    private final Map<Integer, AutoCloseable> released = new TreeMap<>();
+
     private final List<Long> tokens = new CopyOnWriteArrayList<>();
 
-    private String[] places;
-
+    /** A node looks for absent voters for two timeouts, so the times are short. */
     @BeforeEach
-    void chooseAddresses() throws Exception {
-        places = LoopbackPorts.peers(5).split(",");
+    void createCluster() throws Exception {
+        cluster = new ElectionCluster("mixed", directory, 0);
+        cluster.useTimes(ClusterTimes.SHORT);
     }
 
     @AfterEach
     void closeAll() throws Exception {
         stopAll();
-    }
-
-    private String peers(int... ids) {
-        return IntStream.of(ids).mapToObj(id -> places[id - 1]).collect(Collectors.joining(","));
-    }
-
-    private Path data(int id) {
-        return directory.resolve("n" + id);
-    }
-
-    private ElectionBuilder node(int id, String peers) {
-        return Election.builder("mixed")
-                .node(id)
-                .peers(peers)
-                .heartbeat(Duration.ofMillis(50))
-                .withoutWarmUp();
+        cluster.close();
     }
 
     private Election start(int id, String peers, UnaryOperator<ElectionBuilder> more) throws Exception {
-        Election node = more.apply(node(id, peers).data(data(id)))
-                .onElected(lead -> tokens.add(lead.token()))
-                .build()
-                .start();
-        running.put(id, node);
-        elections.put(id, node);
-        return node;
+        return cluster.start(more.apply(cluster.builder(id, peers)).onElected(lead -> tokens.add(lead.token())));
     }
 
     private Election start(int id, String peers) throws Exception {
@@ -92,26 +72,30 @@ class FoundingIT {
     }
 
     private void startReleased(String version, int id, String peers) throws Exception {
-        running.put(id, (AutoCloseable) ReleasedLibraries.OF_CHECKOUT
+        released.put(id, (AutoCloseable) ReleasedLibraries.OF_CHECKOUT
                 .load(version, ReleasedMember.class)
                 .getConstructor(int.class, String.class, Path.class)
-                .newInstance(id, peers, data(id)));
+                .newInstance(id, peers, cluster.data(id)));
     }
 
     private void awaitReleasedVoters() {
-        running.values().stream().filter(Supplier.class::isInstance).forEach(node -> {
+        released.values().stream().filter(Supplier.class::isInstance).forEach(node -> {
             Supplier<?> state = (Supplier<?>) node;
             await(() -> state.get().toString().matches("\\[.*] (leads|follows, leader).*"), state);
         });
     }
 
     private void stop(int id) throws Exception {
-        elections.remove(id);
-        running.remove(id).close();
+        if (released.containsKey(id)) {
+            released.remove(id).close();
+        } else {
+            cluster.stop(id);
+        }
     }
 
     private void stopAll() throws Exception {
-        for (int id : List.copyOf(running.keySet())) {
+        cluster.stopAll();
+        for (int id : List.copyOf(released.keySet())) {
             stop(id);
         }
     }
@@ -119,10 +103,10 @@ class FoundingIT {
     /** Waits until all nodes of this build are ready, and have these voters. */
     private void awaitReady(Integer... voters) {
         await(
-                () -> elections.values().stream()
+                () -> cluster.nodes().values().stream()
                         .allMatch(node -> Health.whyNotReady(node).isEmpty()
                                 && listVoters(node).equals(List.of(voters))),
-                () -> elections.values().stream()
+                () -> cluster.nodes().values().stream()
                         .map(node -> listVoters(node) + " " + node.explain())
                         .toList());
     }
@@ -141,17 +125,17 @@ class FoundingIT {
 
     @Test
     void newNodesRememberTheClusterUntilTheirDirectoriesAreMoved() throws Exception {
-        start(1, peers(1));
+        start(1, cluster.peers(1));
         awaitReady(1);
         for (int id = 2; id <= 3; id++) {
             awaitNotReady(
-                    start(id, peers(1, 2, 3)),
-                    "'regente node add " + peers(id) + " --cluster mixed --peers " + peers(1) + "'");
+                    start(id, cluster.peers(1, 2, 3)),
+                    "'regente node add " + cluster.peers(id) + " --cluster mixed --peers " + cluster.peers(1) + "'");
         }
         stopAll();
         for (int id = 2; id <= 3; id++) {
-            Election waiting = start(id, peers(1, 2, 3));
-            awaitNotReady(waiting, "stop this node, and move " + data(id) + " away");
+            Election waiting = start(id, cluster.peers(1, 2, 3));
+            awaitNotReady(waiting, "stop this node, and move " + cluster.data(id) + " away");
             assertThat(waiting.whyMute().orElseThrow()).doesNotContain("last copy", "force-alone");
             assertThat(listVoters(waiting)).containsExactly(1);
         }
@@ -159,32 +143,33 @@ class FoundingIT {
 
         stopAll();
         for (int id = 2; id <= 3; id++) {
-            Files.move(data(id), directory.resolve("away" + id));
-            start(id, peers(1, 2, 3));
+            Files.move(cluster.data(id), directory.resolve("away" + id));
+            start(id, cluster.peers(1, 2, 3));
         }
-        elections.values().forEach(node -> awaitNotReady(node, "It is waiting for node 1 to start"));
-        Files.move(data(1), directory.resolve("away1"));
-        start(1, peers(1, 2, 3));
+        cluster.nodes().values().forEach(node -> awaitNotReady(node, "It is waiting for node 1 to start"));
+        Files.move(cluster.data(1), directory.resolve("away1"));
+        start(1, cluster.peers(1, 2, 3));
         awaitReady(1, 2, 3);
     }
 
     @Test
     void nodesJoinTogetherAndARemovedOneDoesNotReturn() throws Exception {
-        Members members = start(1, peers(1), ElectionBuilder::joinIfRunning).members();
+        Members members =
+                start(1, cluster.peers(1), ElectionBuilder::joinIfRunning).members();
         awaitReady(1);
         for (int id = 2; id <= 5; id++) {
-            start(id, peers(1, 2, 3, 4, 5), ElectionBuilder::joinIfRunning);
+            start(id, cluster.peers(1, 2, 3, 4, 5), ElectionBuilder::joinIfRunning);
         }
         awaitReady(1, 2, 3, 4, 5);
         assertThat(tokens).doesNotHaveDuplicates();
 
         members.remove(5, step -> {});
         stop(5);
-        Files.move(data(5), directory.resolve("removed"));
-        Election removed = start(5, peers(1, 2, 3, 4, 5), ElectionBuilder::joinIfRunning);
+        Files.move(cluster.data(5), directory.resolve("removed"));
+        Election removed = start(5, cluster.peers(1, 2, 3, 4, 5), ElectionBuilder::joinIfRunning);
         awaitNotReady(removed, "was removed");
         assertThat(members.list()).extracting(Members.Member::id).containsExactlyInAnyOrder(1, 2, 3, 4);
-        members.forced().add(5, places[4].substring(2), step -> {});
+        members.forced().add(5, cluster.address(5), step -> {});
         awaitReady(1, 2, 3, 4, 5);
     }
 
@@ -193,7 +178,9 @@ class FoundingIT {
         for (Integer[] voters : new Integer[][] {{1, 2, 3}, {1, 2, 3, 4, 5}, {1, 2, 3}}) {
             stopAll();
             for (int id : voters) {
-                start(id, peers(List.of(voters).stream().mapToInt(n -> n).toArray()));
+                start(
+                        id,
+                        cluster.peers(List.of(voters).stream().mapToInt(n -> n).toArray()));
             }
             awaitReady(voters);
         }
@@ -203,7 +190,7 @@ class FoundingIT {
     private void restartAll(int... ids) throws Exception {
         stopAll();
         for (int id : ids) {
-            start(id, peers(ids));
+            start(id, cluster.peers(ids));
         }
     }
 
@@ -215,12 +202,12 @@ class FoundingIT {
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
             restartAll(IntStream.rangeClosed(1, remaining).toArray());
             await(() -> log.has("'regente node force-alone --data "), () -> log.lines);
-            assertThat(elections.values()).noneMatch(Election::isLeader);
+            assertThat(cluster.nodes().values()).noneMatch(Election::isLeader);
         }
         restartAll(IntStream.rangeClosed(1, last).toArray());
         awaitReady(IntStream.rangeClosed(1, last).boxed().toArray(Integer[]::new));
         assertThat(tokens).doesNotHaveDuplicates();
-        assertThat(elections.values())
+        assertThat(cluster.nodes().values())
                 .allMatch(node -> node.control().foreignNodes().isEmpty());
     }
 
@@ -228,7 +215,7 @@ class FoundingIT {
     void logNamesAStoppedVoterThatTheListsNeverHad() throws Exception {
         restartAll(1, 2);
         awaitReady(1, 2);
-        start(3, peers(1, 2, 3), ElectionBuilder::joinIfRunning);
+        start(3, cluster.peers(1, 2, 3), ElectionBuilder::joinIfRunning);
         awaitReady(1, 2, 3);
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
             stop(3);
@@ -243,9 +230,9 @@ class FoundingIT {
                 "It is waiting for node 3 to start with the same peers. If a machine is gone for good, take it out"
                         + " of the peers of all nodes, and restart them";
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
-            start(1, peers(1, 2, 3));
-            start(2, peers(1, 2, 3));
-            elections.values().forEach(node -> awaitNotReady(node, advice));
+            start(1, cluster.peers(1, 2, 3));
+            start(2, cluster.peers(1, 2, 3));
+            cluster.nodes().values().forEach(node -> awaitNotReady(node, advice));
             await(() -> log.has(advice), () -> log.lines);
         }
         assertThat(tokens).isEmpty();
@@ -256,25 +243,25 @@ class FoundingIT {
 
     @Test
     void restoreNeedsOnlyAMajority() throws Exception {
-        start(1, peers(1, 2, 3), ElectionBuilder::restored);
-        start(2, peers(1, 2, 3), ElectionBuilder::restored);
-        await(() -> elections.values().stream().anyMatch(Election::isLeader));
+        start(1, cluster.peers(1, 2, 3), ElectionBuilder::restored);
+        start(2, cluster.peers(1, 2, 3), ElectionBuilder::restored);
+        await(() -> cluster.nodes().values().stream().anyMatch(Election::isLeader));
     }
 
     @Test
     void logSaysThatThePeersNoLongerOrderAChangedRing() throws Exception {
         UnaryOperator<ElectionBuilder> ring =
                 node -> node.algorithm(Algorithm.RING).joinIfRunning();
-        start(1, peers(1), ring);
+        start(1, cluster.peers(1), ring);
         awaitReady(1);
-        start(2, peers(1, 2), ring);
+        start(2, cluster.peers(1, 2), ring);
         awaitReady(1, 2);
         stop(2);
-        start(2, peers(1, 2), ring);
+        start(2, cluster.peers(1, 2), ring);
         awaitReady(1, 2);
         stop(2);
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
-            start(2, peers(2, 1), ring);
+            start(2, cluster.peers(2, 1), ring);
             await(() -> log.has("the peers no longer order the ring"), () -> log.lines);
         }
     }
@@ -289,17 +276,12 @@ class FoundingIT {
         restartAll(1, 2);
         awaitReady(1, 2);
         stopAll();
-        Path copy = Files.createDirectory(directory.resolve("copy"));
-        try (Stream<Path> files = Files.list(data(2))) {
-            for (Path file : files.toList()) {
-                Files.copy(file, copy.resolve(file.getFileName()));
-            }
-        }
-        int port = Integer.parseInt(places[0].substring(places[0].lastIndexOf(':') + 1));
+        Path copy = ElectionCluster.copy(cluster.data(2), directory.resolve("copy"));
+        int port = Address.parse(cluster.address(1)).port();
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG");
                 ServerSocketChannel original = ServerSocketChannel.open()
                         .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
-            start(2, "2" + places[4].substring(1), node -> node.data(copy));
+            start(2, "2=" + cluster.address(5), node -> node.data(copy));
             await(() -> log.has("a copy from another address"), () -> log.lines);
             original.configureBlocking(false);
             assertThat(original.accept()).isNull();
@@ -312,13 +294,13 @@ class FoundingIT {
         awaitReady(1);
         stopAll();
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
-            start(1, peers(1, 2, 3));
-            start(2, peers(1, 2, 3));
+            start(1, cluster.peers(1, 2, 3));
+            start(2, cluster.peers(1, 2, 3));
             await(
                     () -> log.has("the voters are 1, 2 so far. The edit of the peers is waiting for node 3"),
                     () -> log.lines);
         }
-        start(3, peers(1, 2, 3));
+        start(3, cluster.peers(1, 2, 3));
         awaitReady(1, 2, 3);
     }
 
@@ -331,7 +313,7 @@ class FoundingIT {
         try (CapturedLog log = new CapturedLog(FoundingDriver.class, "LOG")) {
             for (int id = 1; id <= 2; id++) {
                 stop(id);
-                start(id, peers(1, 2));
+                start(id, cluster.peers(1, 2));
             }
             await(() -> log.has("To do that now, run 'regente node remove 3 "), () -> log.lines);
         }
@@ -350,9 +332,9 @@ class FoundingIT {
             restartAll(1);
             await(() -> log.has("no answer comes from node 2. Start the missing voters"), () -> log.lines);
         }
-        start(2, peers(1, 2));
+        start(2, cluster.peers(1, 2));
         awaitReady(1, 2);
-        elections.get(1).members().remove(2, step -> {});
+        cluster.node(1).members().remove(2, step -> {});
         stop(2);
         awaitReady(1);
     }
@@ -364,14 +346,14 @@ class FoundingIT {
         awaitReady(1);
         restartAll(1, 2, 3);
         awaitReady(1, 2, 3);
-        elections.get(2).members().remove(1, step -> {});
+        cluster.node(2).members().remove(1, step -> {});
         stop(1);
         awaitReady(2, 3);
-        Files.move(data(1), directory.resolve("removed"));
+        Files.move(cluster.data(1), directory.resolve("removed"));
         restartAll(1);
         awaitReady(1);
         restartAll(1, 2, 3);
-        await(() -> elections.values().stream()
+        await(() -> cluster.nodes().values().stream()
                 .noneMatch(node -> node.control().foreignNodes().isEmpty()));
     }
 
@@ -379,34 +361,36 @@ class FoundingIT {
     @Test
     void clustersThatGrewApartFindEachOtherThroughEqualPeers() throws Exception {
         for (int id : List.of(1, 3)) {
-            start(id, peers(id));
+            start(id, cluster.peers(id));
             awaitReady(id);
             stopAll();
         }
         for (int[] pair : new int[][] {{1, 2}, {3, 4}}) {
-            start(pair[0], peers(pair));
-            start(pair[1], peers(pair));
+            start(pair[0], cluster.peers(pair));
+            start(pair[1], cluster.peers(pair));
             awaitReady(pair[0], pair[1]);
             stopAll();
         }
         for (int id = 1; id <= 4; id++) {
-            start(id, peers(1, 2, 3, 4));
+            start(id, cluster.peers(1, 2, 3, 4));
         }
-        await(() -> elections.values().stream()
+        await(() -> cluster.nodes().values().stream()
                 .allMatch(node -> node.control().foreignNodes().size() == 2));
     }
 
     @Test
     void votersThatHangAreNotDropped() throws Exception {
         for (int id = 1; id <= 3; id++) {
-            start(id, peers(1, 2, 3));
+            start(id, cluster.peers(1, 2, 3));
         }
         awaitReady(1, 2, 3);
         stop(1);
         Semaphore goOn = new Semaphore(0);
-        elections.values().forEach(node -> node.local().requireDriver().loop().runOnLoop(goOn::acquireUninterruptibly));
+        cluster.nodes()
+                .values()
+                .forEach(node -> node.local().requireDriver().loop().runOnLoop(goOn::acquireUninterruptibly));
         try {
-            Election wrong = start(1, peers(1));
+            Election wrong = start(1, cluster.peers(1));
             await(() -> wrong.votingState().kind() == VotingState.Kind.VOTING, wrong::explain);
             assertThat(listVoters(wrong)).containsExactly(1, 2, 3);
         } finally {
@@ -424,39 +408,40 @@ class FoundingIT {
     }
 
     private Election start(Fixed kind, int id, String peers) throws Exception {
-        ElectionBuilder builder = node(id, peers);
-        if (kind == Fixed.NAMED_ELECTIONS) {
-            ElectionNode many = builder.data(data(id)).buildNode().start();
-            running.put(id, many);
-            elections.put(
-                    id,
-                    many.election("duty")
-                            .onElected(lead -> tokens.add(lead.token()))
-                            .open());
-        } else if (kind == Fixed.ATTACHED_KERNEL) {
-            start(id, peers, it -> it.attach(new AttachedStore().attachment.followsMembers(null)));
-        } else {
-            elections.put(id, builder.volatileData().build().start());
-            running.put(id, elections.get(id));
-        }
-        return elections.get(id);
+        return switch (kind) {
+            case NAMED_ELECTIONS ->
+                cluster.add(
+                        id,
+                        cluster.startHost(cluster.builder(id, peers))
+                                .election("duty")
+                                .onElected(lead -> tokens.add(lead.token()))
+                                .open());
+            case ATTACHED_KERNEL ->
+                start(id, peers, it -> it.attach(new AttachedStore().attachment.followsMembers(null)));
+            case NO_DATA_DIRECTORY ->
+                cluster.start(cluster.builder(id, peers).data(null).volatileData());
+        };
     }
 
     @ParameterizedTest
     @EnumSource(Fixed.class)
     void fixedVotersChangeAtTheFullStopThatTheyAdvise(Fixed kind) throws Exception {
-        start(kind, 1, peers(1));
+        start(kind, 1, cluster.peers(1));
         awaitReady(1);
         for (int id = 2; id <= 3; id++) {
-            awaitNotReady(start(kind, id, peers(1, 2, 3)), "stop all its nodes, and start them with the same peers");
+            awaitNotReady(
+                    start(kind, id, cluster.peers(1, 2, 3)), "stop all its nodes, and start them with the same peers");
         }
         for (Integer[] voters : new Integer[][] {{1, 2, 3}, {1, 2, 4, 5}}) {
             stopAll();
             for (int id : voters) {
-                start(kind, id, peers(List.of(voters).stream().mapToInt(n -> n).toArray()));
+                start(
+                        kind,
+                        id,
+                        cluster.peers(List.of(voters).stream().mapToInt(n -> n).toArray()));
             }
             awaitReady(voters);
-            await(() -> elections.values().stream().anyMatch(Election::isLeader));
+            await(() -> cluster.nodes().values().stream().anyMatch(Election::isLeader));
         }
         assertThat(tokens).doesNotHaveDuplicates();
     }
@@ -464,46 +449,47 @@ class FoundingIT {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void volatileNodeVotesAgainAfterStopAndStart(int id) throws Exception {
-        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1, 2));
-        start(Fixed.NO_DATA_DIRECTORY, 2, peers(1, 2));
+        start(Fixed.NO_DATA_DIRECTORY, 1, cluster.peers(1, 2));
+        start(Fixed.NO_DATA_DIRECTORY, 2, cluster.peers(1, 2));
         awaitReady(1, 2);
-        await(() -> elections.values().stream()
+        await(() -> cluster.nodes().values().stream()
                 .allMatch(node -> node.leadership().leader().isPresent()));
-        elections.get(id).stop();
-        long term = elections.get(3 - id).leadership().term();
-        elections.get(3 - id).stepDown(Duration.ofMillis(1));
+        cluster.node(id).stop();
+        long term = cluster.node(3 - id).leadership().term();
+        cluster.node(3 - id).stepDown(Duration.ofMillis(1));
 
-        elections.get(id).start();
+        cluster.node(id).start();
 
         awaitReady(1, 2);
-        await(() -> elections.values().stream()
+        await(() -> cluster.nodes().values().stream()
                 .anyMatch(node -> node.isLeader() && node.leadership().term() > term));
     }
 
     /** After an edit the cluster has another lineage than the one that the same voters found anew. */
     @Test
     void stoppedVolatileNodeThatHasMissedARestartOfTheOthersAsksForItsOwn() throws Exception {
-        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1));
+        start(Fixed.NO_DATA_DIRECTORY, 1, cluster.peers(1));
         awaitReady(1);
         for (int id = 2; id <= 3; id++) {
-            awaitNotReady(start(Fixed.NO_DATA_DIRECTORY, id, peers(1, 2, 3)), "waits to be added");
+            awaitNotReady(start(Fixed.NO_DATA_DIRECTORY, id, cluster.peers(1, 2, 3)), "waits to be added");
         }
         stop(1);
-        Election stopped = start(Fixed.NO_DATA_DIRECTORY, 1, peers(1, 2, 3));
+        Election stopped = start(Fixed.NO_DATA_DIRECTORY, 1, cluster.peers(1, 2, 3));
         awaitReady(1, 2, 3);
         await(() -> stopped.leadership().leader().isPresent(), stopped::explain);
         stopped.stop();
         stop(2);
         stop(3);
-        start(Fixed.NO_DATA_DIRECTORY, 2, peers(1, 2, 3));
-        start(Fixed.NO_DATA_DIRECTORY, 3, peers(1, 2, 3));
+        start(Fixed.NO_DATA_DIRECTORY, 2, cluster.peers(1, 2, 3));
+        start(Fixed.NO_DATA_DIRECTORY, 3, cluster.peers(1, 2, 3));
         // With another safety level, a second process answers for node 1 that it is new, but gets no connection.
-        try (Election other = node(1, peers(1, 2, 3))
+        try (Election other = cluster.builder(1, cluster.peers(1, 2, 3))
+                .data(null)
                 .volatileData()
                 .safety(Safety.TOKENS)
                 .build()
                 .start()) {
-            await(() -> elections.values().stream().anyMatch(Election::isLeader), other::explain);
+            await(() -> cluster.nodes().values().stream().anyMatch(Election::isLeader), other::explain);
         }
 
         stopped.start();
@@ -513,27 +499,27 @@ class FoundingIT {
 
     @Test
     void volatileNodeThatHasNeverVotedForgetsTheClusterAtStop() throws Exception {
-        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1));
+        start(Fixed.NO_DATA_DIRECTORY, 1, cluster.peers(1));
         awaitReady(1);
         for (int id = 2; id <= 3; id++) {
-            awaitNotReady(start(Fixed.NO_DATA_DIRECTORY, id, peers(1, 2, 3)), "waits to be added");
+            awaitNotReady(start(Fixed.NO_DATA_DIRECTORY, id, cluster.peers(1, 2, 3)), "waits to be added");
         }
         stop(1);
-        elections.values().forEach(Election::stop);
+        cluster.nodes().values().forEach(Election::stop);
 
-        for (Election newcomer : elections.values()) {
+        for (Election newcomer : cluster.nodes().values()) {
             newcomer.start();
         }
 
-        elections.values().forEach(node -> awaitNotReady(node, "It is waiting for node 1 to start"));
-        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1, 2, 3));
+        cluster.nodes().values().forEach(node -> awaitNotReady(node, "It is waiting for node 1 to start"));
+        start(Fixed.NO_DATA_DIRECTORY, 1, cluster.peers(1, 2, 3));
         awaitReady(1, 2, 3);
     }
 
     /** Node 1 leaves the busy election closed after the edit, so only the term floor tells the new voters of its tokens. */
     @Test
     void newVotersElectAboveTheHighestTermOfAllNamedElections() throws Exception {
-        start(Fixed.NAMED_ELECTIONS, 1, peers(1));
+        start(Fixed.NAMED_ELECTIONS, 1, cluster.peers(1));
         awaitReady(1);
         for (int term = 1; term <= 3; term++) {
             try (Election busy = openBusyElection(1)) {
@@ -542,7 +528,7 @@ class FoundingIT {
         }
         stopAll();
         for (int id = 1; id <= 3; id++) {
-            start(Fixed.NAMED_ELECTIONS, id, peers(1, 2, 3));
+            start(Fixed.NAMED_ELECTIONS, id, cluster.peers(1, 2, 3));
         }
         awaitReady(1, 2, 3);
 
@@ -553,47 +539,35 @@ class FoundingIT {
     }
 
     private Election openBusyElection(int id) {
-        return ((ElectionNode) running.get(id)).election("busy").open();
-    }
-
-    @Test
-    void disklessNodesGrowByARollingRestart() throws Exception {
-        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1));
-        awaitReady(1);
-        for (int id = 2; id <= 3; id++) {
-            awaitNotReady(start(Fixed.NO_DATA_DIRECTORY, id, peers(1, 2, 3)), "runs with the voters 1");
-        }
-        stop(1);
-        start(Fixed.NO_DATA_DIRECTORY, 1, peers(1, 2, 3));
-        awaitReady(1, 2, 3);
+        return cluster.host(id).election("busy").open();
     }
 
     @Test
     void peersInAnotherOrderSurviveAnUpgrade() throws Exception {
         for (int id = 1; id <= 3; id++) {
-            startReleased(id, peers(3, 1, 2));
+            startReleased(id, cluster.peers(3, 1, 2));
         }
         for (int id = 1; id <= 3; id++) {
             awaitReleasedVoters();
             stop(id);
-            start(id, peers(3, 1, 2));
+            start(id, cluster.peers(3, 1, 2));
             awaitReady(1, 2, 3);
         }
         stop(2);
-        start(2, peers(2, 3, 1));
+        start(2, cluster.peers(2, 3, 1));
         stop(3);
         awaitReady(1, 2, 3);
     }
 
     @Test
     void releasedNodeCountsAsARunningClusterThatNewNodesJoin() throws Exception {
-        startReleased(3, peers(3));
+        startReleased(3, cluster.peers(3));
         awaitReleasedVoters();
-        awaitNotReady(start(1, peers(1, 2, 3)), "runs with the voters 3");
-        awaitNotReady(start(2, peers(1, 2, 3)), "runs with the voters 3");
+        awaitNotReady(start(1, cluster.peers(1, 2, 3)), "runs with the voters 3");
+        awaitNotReady(start(2, cluster.peers(1, 2, 3)), "runs with the voters 3");
         for (int id = 1; id <= 2; id++) {
             stop(id);
-            start(id, peers(1, 2, 3), ElectionBuilder::joinIfRunning);
+            start(id, cluster.peers(1, 2, 3), ElectionBuilder::joinIfRunning);
         }
         awaitReady(1, 2, 3);
         assertThat(tokens).doesNotContain(1L);
@@ -606,30 +580,26 @@ class FoundingIT {
         Object old = ReleasedLibraries.OF_CHECKOUT
                 .loadPrevious(ReleasedNode.class)
                 .getConstructor(int.class, String.class, Path.class, Path.class)
-                .newInstance(3, peers(3), data(3), key);
-        running.put(3, (AutoCloseable) old);
+                .newInstance(3, cluster.peers(3), cluster.data(3), key);
+        released.put(3, (AutoCloseable) old);
         await(() -> ((IntSupplier) old).getAsInt() == 3);
         for (int id = 1; id <= 2; id++) {
-            ElectionNode many = node(id, peers(1, 2, 3))
-                    .data(data(id))
-                    .security(Security.key(key))
-                    .buildNode()
-                    .start();
-            running.put(id, many);
-            elections.put(id, many.election("duty").open());
+            ElectionNode many = cluster.startHost(
+                    cluster.builder(id, cluster.peers(1, 2, 3)).security(Security.key(key)));
+            cluster.add(id, many.election("duty").open());
         }
-        elections.values().forEach(node -> awaitNotReady(node, "voters 3"));
+        cluster.nodes().values().forEach(node -> awaitNotReady(node, "voters 3"));
     }
 
     @Test
     void releasedDirectoriesThatAreEditedGoOnWithTheRunningCluster() throws Exception {
         for (int id = 1; id <= 5; id++) {
-            startReleased(id, peers(1, 2, 3, 4, 5));
+            startReleased(id, cluster.peers(1, 2, 3, 4, 5));
         }
         awaitReleasedVoters();
         for (int id = 1; id <= 2; id++) {
             stop(id);
-            start(id, peers(1, 2, 3));
+            start(id, cluster.peers(1, 2, 3));
             awaitReady(1, 2, 3, 4, 5);
         }
     }
@@ -637,11 +607,11 @@ class FoundingIT {
     /** Nodes 1 and 2 cannot learn that node 3 leads alone, and are a majority of their own voters. */
     @Test
     void newNodesFoundNoClusterBesideANodeThatSendsNoReport() throws Exception {
-        startReleased("0.6.0", 3, peers(3));
+        startReleased("0.6.0", 3, cluster.peers(3));
         awaitReleasedVoters();
         try (CapturedLog log = new CapturedLog(FoundingHost.class, "LOG")) {
-            start(1, peers(1, 2, 3));
-            start(2, peers(1, 2, 3));
+            start(1, cluster.peers(1, 2, 3));
+            start(2, cluster.peers(1, 2, 3));
             await(() -> log.has("n1: n3 runs release 0.6") && log.has("n2: n3 runs release 0.6"));
         }
         Thread.sleep(3_000); // longer than a node looks for a silent voter
@@ -649,7 +619,7 @@ class FoundingIT {
 
         stopAll();
         for (int id = 1; id <= 3; id++) {
-            start(id, peers(1, 2, 3));
+            start(id, cluster.peers(1, 2, 3));
         }
         awaitReady(1, 2, 3);
         assertThat(tokens).isNotEmpty().doesNotContain(1L);
@@ -658,29 +628,29 @@ class FoundingIT {
     /** A restored cluster has no lineage, and the changed members of its other nodes would look newer. */
     @Test
     void forcedNodeOfARestoredClusterRefusesTheDroppedAndAcceptsAnObserver() throws Exception {
-        start(1, peers(1), ElectionBuilder::restored);
+        start(1, cluster.peers(1), ElectionBuilder::restored);
         awaitReady(1);
-        start(2, peers(1, 2), node -> node.restored().joinIfRunning());
-        start(3, peers(1, 3), ElectionBuilder::joinIfRunning);
+        start(2, cluster.peers(1, 2), node -> node.restored().joinIfRunning());
+        start(3, cluster.peers(1, 3), ElectionBuilder::joinIfRunning);
         awaitReady(1, 2, 3);
         stopAll();
-        try (StoppedNode node = new StoppedNode(data(1))) {
+        try (StoppedNode node = new StoppedNode(cluster.data(1))) {
             node.forceAlone(node.votes().listMembers().get(0));
         }
-        Election forced = start(1, peers(1), ElectionBuilder::restored);
-        awaitNotReady(start(2, peers(1, 2), ElectionBuilder::restored), "has dropped it");
-        awaitNotReady(start(3, peers(1, 3)), "has dropped it");
+        Election forced = start(1, cluster.peers(1), ElectionBuilder::restored);
+        awaitNotReady(start(2, cluster.peers(1, 2), ElectionBuilder::restored), "has dropped it");
+        awaitNotReady(start(3, cluster.peers(1, 3)), "has dropped it");
         stop(2);
         stop(3);
-        start(4, peers(1, 4) + "/observer");
-        forced.members().add(4, places[3].substring(2), step -> {});
+        start(4, cluster.peers(1, 4) + "/observer");
+        forced.members().add(4, cluster.address(4), step -> {});
         awaitReady(1, 4);
     }
 
     @Test
     void restoreBesideARunningNodeServesOnceThatIsRestoredToo() throws Exception {
         for (int id = 1; id <= 3; id++) {
-            start(id, peers(1, 2, 3));
+            start(id, cluster.peers(1, 2, 3));
         }
         awaitReady(1, 2, 3);
         awaitNotReady(restore(1, UnaryOperator.identity()), "Restore the same backup there too");
@@ -695,17 +665,19 @@ class FoundingIT {
 
     private Election restore(int id, UnaryOperator<ElectionBuilder> more) throws Exception {
         stop(id);
-        Files.move(data(id), Files.createTempDirectory(directory, "earlier").resolve("data"));
-        return start(id, peers(1, 2, 3), node -> more.apply(node.restored()));
+        Files.move(
+                cluster.data(id),
+                Files.createTempDirectory(directory, "earlier").resolve("data"));
+        return start(id, cluster.peers(1, 2, 3), node -> more.apply(node.restored()));
     }
 
     @Test
     void restoredNodesTakeCorrectedPeers() throws Exception {
-        start(1, peers(1), ElectionBuilder::restored);
+        start(1, cluster.peers(1), ElectionBuilder::restored);
         awaitReady(1);
         stop(1);
         for (int id = 3; id >= 1; id--) {
-            start(id, peers(1, 2, 3), ElectionBuilder::restored);
+            start(id, cluster.peers(1, 2, 3), ElectionBuilder::restored);
         }
         awaitReady(1, 2, 3);
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.net.Address;
 import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
+import dev.regente.support.ClusterTimes;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,7 +19,10 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -39,17 +43,87 @@ class HealingIT {
     @TempDir
     Path directory;
 
-    private WatchedCluster cluster;
+    private ElectionCluster cluster;
+    private final Map<Integer, AttachedStore> stores = new HashMap<>();
+    /** All leaderships, also those of clones. */
+    private final List<Lead> leads = new CopyOnWriteArrayList<>();
+
+    private final List<String> overlaps = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void close() {
-        cluster.close();
+        stores.values().forEach(AttachedStore::release);
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    /** Each disturbance lasts until a timeout or a lease ends, so the times are short. */
+    private void startCluster(int size, Algorithm algorithm) throws Exception {
+        cluster = new ElectionCluster("healing", directory, size);
+        cluster.useTimes(ClusterTimes.SHORT);
+        cluster.configure((_, node) -> node.algorithm(algorithm).onElected(this::elected));
+        for (int id : cluster.ids()) {
+            start(id);
+        }
+        cluster.awaitLeader();
+    }
+
+    private void start(int id) throws ElectionStartException {
+        stores.put(id, new AttachedStore());
+        cluster.start(cluster.builder(id).attach(stores.get(id).attachment));
+    }
+
+    /** Starts another process of a node from a copy of its directory. The caller closes it. */
+    private Election startClone(int id, String bind) throws Exception {
+        Path copy = Files.createTempDirectory(directory, "clone").resolve("data");
+        return cluster.builder(id)
+                .data(ElectionCluster.copy(cluster.data(id), copy))
+                .attach(new AttachedStore().attachment)
+                .bind(bind)
+                .build()
+                .start();
+    }
+
+    private synchronized void elected(Lead lead) {
+        for (Lead earlier : leads) {
+            // a leadership never begins again, so one that is valid after the other was has overlapped with it
+            if (earlier.token() == lead.token() || (lead.isValid() && earlier.isValid())) {
+                overlaps.add(earlier + " and " + lead);
+            }
+        }
+        leads.add(lead);
+    }
+
+    private void assertOneLeaderAtATime() {
+        assertThat(leads).isNotEmpty();
+        assertThat(overlaps).isEmpty();
+    }
+
+    private void awaitReady() {
+        await(
+                "all are ready",
+                () -> cluster.nodes().values().stream()
+                        .allMatch(node -> Health.whyNotReady(node).isEmpty()));
+    }
+
+    /** Waits for a leadership that begins from now on, so that the running nodes have voted. */
+    private void awaitNextLeader() {
+        long before = leads.stream().mapToLong(Lead::token).max().orElse(0);
+        await("a token above " + before, () -> {
+            cluster.nodes().values().stream()
+                    .filter(Election::isLeader)
+                    .forEach(leader -> leader.control().request(new ElectionRequest.TermFloor(before)));
+            return cluster.nodes().values().stream()
+                    .flatMap(node -> node.lead().stream())
+                    .anyMatch(lead -> lead.token() > before);
+        });
     }
 
     @ParameterizedTest
     @EnumSource(names = {"BULLY", "RING"})
     void clusterHealsAfterEachDisturbance(Algorithm algorithm) throws Exception {
-        cluster = new WatchedCluster(directory, 3, algorithm);
+        startCluster(3, algorithm);
         // with stored members, a clone of the lowest node is accepted at any address too
         List<Disturbance> disturbances = List.of(
                 this::changeAllAddresses,
@@ -64,15 +138,15 @@ class HealingIT {
             int disturbed = turn % 2 == 0 ? 3 : 1;
             int stopped = turn / 2 % 2 == 0 ? 2 : 4 - disturbed;
             turn++;
-            cluster.awaitReady();
+            awaitReady();
             disturbance.passOver(disturbed);
-            cluster.awaitReady();
+            awaitReady();
             // not the disturbed node, whose vote is needed now
             cluster.stop(stopped);
-            cluster.awaitNextLeader();
-            cluster.start(stopped);
+            awaitNextLeader();
+            start(stopped);
         }
-        cluster.assertOneLeaderAtATime();
+        assertOneLeaderAtATime();
     }
 
     private void cutCable(int id) {
@@ -86,8 +160,8 @@ class HealingIT {
     }
 
     private void runCloneBeside(int id) throws Exception {
-        cluster.awaitConnected();
-        try (Election clone = cluster.startClone(id, "127.0.0.1:0")) {
+        cluster.awaitLeader();
+        try (Election clone = startClone(id, "127.0.0.1:0")) {
             await(() -> clone.explain().toString().contains("a copy of the data of n" + id), clone::explain);
             assertThat(clone.whyMute()).isPresent();
         }
@@ -95,19 +169,17 @@ class HealingIT {
 
     private void runCloneInstead(int id) throws Exception {
         isolate(id);
-        int returns = cluster.store(id).returns();
-        try (Election clone = cluster.startClone(id, "127.0.0.1:0")) {
+        int returns = stores.get(id).returns();
+        try (Election clone = startClone(id, "127.0.0.1:0")) {
             awaitState(clone, node -> Health.whyNotReady(node).isEmpty());
         }
-        int lostLinks = cluster.store(id).lostLinks();
+        int lostLinks = stores.get(id).lostLinks();
         cluster.node(id).control().isolate(false);
-        cluster.awaitReady();
-        assertThat(cluster.store(id).lostLinks())
+        awaitReady();
+        assertThat(stores.get(id).lostLinks())
                 .as("its queued messages were dropped")
                 .isGreaterThan(lostLinks);
-        assertThat(cluster.store(id).returns())
-                .as("the attached kernel was told")
-                .isGreaterThan(returns);
+        assertThat(stores.get(id).returns()).as("the attached kernel was told").isGreaterThan(returns);
     }
 
     /** A proxy takes a greeting for node 1 while that is down, and delivers it when its sender has been restarted too. */
@@ -127,17 +199,17 @@ class HealingIT {
         }
         cluster.stop(sender);
         for (int each = 1; each <= 3; each++) {
-            cluster.start(each);
+            start(each);
         }
-        cluster.awaitConnected();
+        cluster.awaitLeader();
         try (Socket late = new Socket(target.host(), target.port())) {
             late.setSoTimeout(timeoutMillis);
             late.getOutputStream().write(greeting);
             late.shutdownOutput();
             late.getInputStream().transferTo(OutputStream.nullOutputStream());
         }
-        cluster.awaitConnected();
-        assertThat(cluster.store(sender).returns()).as("it has kept its vote").isZero();
+        cluster.awaitLeader();
+        assertThat(stores.get(sender).returns()).as("it has kept its vote").isZero();
     }
 
     private static byte[] readFrame(Socket socket) throws IOException {
@@ -152,70 +224,70 @@ class HealingIT {
 
     private void hangWrite(int id) {
         Election node = cluster.node(id);
-        cluster.store(id).hangNextWrite();
+        stores.get(id).hangNextWrite();
         awaitState(node, each -> Health.whyNotReady(each).orElse("").contains("has not returned"));
         await(() -> Health.whyNotLive(node).isEmpty());
         assertThat(node.isLeader()).isFalse();
-        cluster.store(id).release();
+        stores.get(id).release();
     }
 
     private void changeAllAddresses(int id) throws Exception {
         // the members are stored only after a change
         cluster.stop(id);
-        cluster.chooseAddress(id);
+        cluster.changeAddress(id);
         cluster.node(2).members().move(id, cluster.address(id), step -> {});
-        cluster.start(id);
-        cluster.awaitReady();
+        start(id);
+        awaitReady();
         for (int each = 1; each <= 3; each++) {
             cluster.stop(each);
-            cluster.chooseAddress(each);
+            cluster.changeAddress(each);
         }
         for (int each = 1; each <= 3; each++) {
-            cluster.start(each);
+            start(each);
         }
     }
 
     /** The settings of node 3 still name the old machine of node 1, which was started again by mistake. */
     @Test
     void oldMachineOfMoveVotesOnlyAsACopy() throws Exception {
-        cluster = new WatchedCluster(directory, 3, Algorithm.BULLY);
-        cluster.awaitReady();
+        startCluster(3, Algorithm.BULLY);
+        awaitReady();
         String oldAddress = cluster.address(1);
         cluster.stop(1);
         String newAddress = LoopbackPorts.peers(1).substring("1=".length());
         cluster.node(2).members().move(1, newAddress, step -> {});
-        try (Election moved = cluster.startClone(1, newAddress)) {
+        try (Election moved = startClone(1, newAddress)) {
             awaitState(moved, node -> Health.whyNotReady(node).isEmpty());
-            cluster.start(1);
+            start(1);
             assertThat(cluster.address(1)).isEqualTo(oldAddress);
             awaitExplanation(cluster.node(1), "waits for the records of");
             awaitState(moved, node -> Health.whyNotReady(node).isEmpty());
             cluster.stop(2);
         }
         awaitExplanation(cluster.node(1), "waits for the records of [n2]");
-        cluster.start(2);
-        cluster.awaitReady();
-        cluster.assertOneLeaderAtATime();
+        start(2);
+        awaitReady();
+        assertOneLeaderAtATime();
     }
 
     @ParameterizedTest
     @EnumSource
     void nodeWhoseFilesAreGoneIsLiveButNotReady(Loss loss) throws Exception {
-        cluster = new WatchedCluster(directory, 1, Algorithm.BULLY);
-        cluster.awaitReady();
+        startCluster(1, Algorithm.BULLY);
+        awaitReady();
         Election node = cluster.node(1);
         Path data = cluster.data(1);
         Path away = directory.resolve("away");
         switch (loss) {
             case DIRECTORY -> Files.move(data, away);
             case ONE_FILE -> Files.delete(data.resolve("election-term.record"));
-            case OVERWRITTEN -> WatchedCluster.copy(Files.move(data, away), data);
+            case OVERWRITTEN -> ElectionCluster.copy(Files.move(data, away), data);
         }
-        cluster.store(1).write();
+        stores.get(1).write();
         awaitState(node, each -> Health.whyNotReady(each).orElse("").contains("was deleted"));
         await(() -> Health.whyNotLive(node).isEmpty());
         assertThat(node.isLeader()).isFalse();
-        assertThat(cluster.store(1).finishedWrites()).isZero();
+        assertThat(stores.get(1).finishedWrites()).isZero();
         cluster.stop(1);
         assertThat(Files.exists(data)).isEqualTo(loss != Loss.DIRECTORY);
     }
@@ -228,7 +300,6 @@ class HealingIT {
 
     @Test
     void deletedDirectoryIsNotCreatedAgainByTheSameProcess() throws Exception {
-        cluster = new WatchedCluster(directory, 0, Algorithm.BULLY);
         Path data = directory.resolve("alone");
         try (Election node = Election.builder("alone")
                 .node(1)
@@ -252,11 +323,11 @@ class HealingIT {
 
     @Test
     void hungWriteThatFailsDoesNotRestoreTheVoter() throws Exception {
-        cluster = new WatchedCluster(directory, 1, Algorithm.BULLY);
-        cluster.awaitReady();
-        cluster.store(1).hangNextWrite();
+        startCluster(1, Algorithm.BULLY);
+        awaitReady();
+        stores.get(1).hangNextWrite();
         awaitExplanation(cluster.node(1), "has not returned");
-        cluster.store(1).fail();
+        stores.get(1).fail();
         awaitExplanation(cluster.node(1), "hung and then failed");
         assertThat(Health.whyNotReady(cluster.node(1))).isPresent();
     }

@@ -4,14 +4,14 @@ import static dev.regente.election.AwaitElection.awaitState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.net.LoopbackPorts;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the methods that applications use, mostly on a single node, which leads at once. */
 class LeaderElectionIT {
@@ -59,35 +59,17 @@ class LeaderElectionIT {
         }
     }
 
-    /** All three nodes know the service of the leader. */
     @Test
-    void allNodesKnowServiceOfLeader() throws Exception {
-        String peers = LoopbackPorts.peers(3);
-        List<Election> nodes = new ArrayList<>();
-        try {
-            for (int id = 1; id <= 3; id++) {
-                nodes.add(Election.builder("orders")
-                        .node(id)
-                        .peers(peers)
-                        .volatileData()
-                        .timeout(Duration.ofSeconds(10))
-                        .safety(Safety.TOKENS)
-                        .advertise("https://n" + id, Map.of("zone", "z" + id))
-                        .build()
-                        .start());
-            }
-            for (Election node : nodes) {
-                node.awaitLeader(Duration.ofMinutes(5));
-                awaitState(
-                        node,
-                        each -> each.services().size() == 3
-                                && each.leaderService().isPresent());
-                int leader = node.leadership().leader().orElseThrow().number();
+    void allNodesKnowServiceOfLeader(@TempDir Path directory) throws Exception {
+        try (ElectionCluster cluster = new ElectionCluster("orders", directory, 3)) {
+            cluster.configure((id, node) -> node.advertise("https://n" + id, Map.of("zone", "z" + id)));
+            int leader = cluster.startAll();
+
+            for (Election node : cluster.nodes().values()) {
+                awaitState(node, each -> each.services().size() == 3);
                 assertThat(node.leaderService())
                         .contains(new Service("https://n" + leader, Map.of("zone", "z" + leader)));
             }
-        } finally {
-            nodes.forEach(Election::close);
         }
     }
 }

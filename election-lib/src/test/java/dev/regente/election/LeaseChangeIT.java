@@ -2,21 +2,15 @@ package dev.regente.election;
 
 import static dev.regente.election.AwaitElection.awaitExplanation;
 import static dev.regente.election.AwaitElection.awaitState;
-import static dev.regente.election.AwaitElection.awaitVoters;
-import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.Explanation;
-import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
-import java.io.IOException;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,39 +22,27 @@ class LeaseChangeIT {
     @TempDir
     Path directory;
 
-    private final Map<Integer, Election> elections = new TreeMap<>();
-    private final Map<Integer, Runnable> closers = new TreeMap<>();
-    private String peers;
+    @AutoClose
+    private ElectionCluster cluster;
+
     private boolean isNamed;
 
+    /** Each test sets its own leases. */
     @BeforeEach
-    void chooseAddresses() throws IOException {
-        peers = LoopbackPorts.peers(3);
-    }
-
-    @AfterEach
-    void closeAll() {
-        closers.values().forEach(Runnable::run);
+    void createCluster() throws Exception {
+        cluster = new ElectionCluster("orders", directory, 3);
+        cluster.useTimes(ClusterTimes.SHORT);
     }
 
     /** Starts a node, or restarts it. */
     private Election start(int id, UnaryOperator<ElectionBuilder> settings) throws ElectionStartException {
-        closers.getOrDefault(id, () -> {}).run();
-        ElectionBuilder builder = settings.apply(
-                Election.builder("orders").node(id).peers(peers).withoutWarmUp().data(directory.resolve("n" + id)));
-        if (isNamed) {
-            ElectionNode node = builder.buildNode().start();
-            closers.put(id, node::close);
-            elections.put(id, node.election("shard").open());
-        } else {
-            elections.put(id, builder.build().start());
-            closers.put(id, elections.get(id)::close);
+        if (cluster.nodes().containsKey(id)) {
+            cluster.stop(id);
         }
-        return elections.get(id);
-    }
-
-    private void awaitAll() {
-        awaitVoters(List.copyOf(elections.values()));
+        ElectionBuilder builder = settings.apply(cluster.builder(id));
+        return isNamed
+                ? cluster.add(id, cluster.startHost(builder).election("shard").open())
+                : cluster.start(builder);
     }
 
     @ParameterizedTest
@@ -70,7 +52,7 @@ class LeaseChangeIT {
         for (int id = 1; id <= 3; id++) {
             start(id, b -> b.algorithm(algorithm).lease(Duration.ofSeconds(2)));
         }
-        awaitAll();
+        cluster.awaitLeader();
         for (int seconds : new int[] {3, 1}) {
             for (int id = 3; id >= 1; id--) {
                 start(
@@ -78,10 +60,11 @@ class LeaseChangeIT {
                         b -> b.algorithm(algorithm)
                                 .lease(Duration.ofSeconds(seconds))
                                 .maxClockDriftPpm(seconds * 20_000L));
-                awaitAll();
+                cluster.awaitLeader();
             }
         }
-        assertThat(elections.values()).allMatch(each -> each.config().lease().equals(Duration.ofSeconds(1)));
+        assertThat(cluster.nodes().values())
+                .allMatch(each -> each.config().lease().equals(Duration.ofSeconds(1)));
     }
 
     /** The leader's own lease is an hour. Of 10 minutes, a drift of 20 % leaves two thirds. */
@@ -106,13 +89,10 @@ class LeaseChangeIT {
     /** Otherwise a deployment would stop the next node, and the leader would lose its majority. */
     @Test
     void formerLeaderIsNotReadyWhileItsQuarantineKeepsItFromSupportingTheNextOne() throws Exception {
-        for (int id = 1; id <= 3; id++) {
-            start(id, b -> b.lease(Duration.ofSeconds(10)));
-        }
-        awaitAll();
-        int former = elections.get(1).leadership().leader().orElseThrow().number();
-        closers.get(former).run();
-        await(() -> elections.values().stream().anyMatch(Election::isLeader));
+        cluster.useTimes(ClusterTimes.LONG);
+        int former = cluster.startAll();
+        cluster.stop(former);
+        cluster.awaitLeader();
 
         Election restarted = start(former, b -> b.lease(Duration.ofHours(1)));
         awaitState(restarted, each -> each.leadership().leader().isPresent());
@@ -131,7 +111,7 @@ class LeaseChangeIT {
                         .lease(Duration.ofSeconds(5)));
         start(2, b -> b);
 
-        for (Election each : elections.values()) {
+        for (Election each : cluster.nodes().values()) {
             awaitExplanation(each, "is too short for the heartbeat of node 1");
             assertThat(each.leadership().leader()).isEmpty();
         }

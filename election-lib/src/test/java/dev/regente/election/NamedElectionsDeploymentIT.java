@@ -8,16 +8,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,41 +29,25 @@ class NamedElectionsDeploymentIT {
     @TempDir
     Path directory;
 
-    private final Map<Integer, ElectionNode> nodes = new TreeMap<>();
-    private String peers;
+    @AutoClose
+    private ElectionCluster cluster;
 
-    @AfterEach
-    void closeAll() {
-        nodes.values().forEach(ElectionNode::close);
-    }
-
-    private ElectionBuilder describe(int id) {
-        return Election.builder("orders")
-                .node(id)
-                .peers(peers)
-                .withoutWarmUp()
-                .lease(Duration.ofSeconds(2))
-                .data(directory.resolve("n" + id));
-    }
-
-    private void start(int id, ElectionBuilder builder) throws ElectionStartException {
-        nodes.put(id, builder.buildNode().start());
-    }
-
-    private void startAll(int count) throws Exception {
-        peers = LoopbackPorts.peers(count);
-        for (int id = 1; id <= count; id++) {
-            start(id, describe(id).advertise("https://n" + id, Map.of("zone", "z".repeat(800))));
+    /** Starts nodes without any election. */
+    private void startHosts(int count, ClusterTimes times) throws Exception {
+        cluster = new ElectionCluster("orders", directory, count);
+        cluster.useTimes(times);
+        for (int id : cluster.ids()) {
+            cluster.startHost(cluster.builder(id).advertise("https://n" + id, Map.of("zone", "z".repeat(800))));
         }
     }
 
     private Election open(int id) {
-        return nodes.get(id).election(SHARD).open();
+        return cluster.host(id).election(SHARD).open();
     }
 
-    private List<Election> openEverywhere() {
-        List<Election> all = nodes.keySet().stream().map(this::open).toList();
-        awaitVoters(all);
+    private List<Election> openOn(int... ids) {
+        List<Election> all = IntStream.of(ids).mapToObj(this::open).toList();
+        cluster.awaitLeader(SHARD, ids);
         return all;
     }
 
@@ -76,12 +59,12 @@ class NamedElectionsDeploymentIT {
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void eachNodeIsReadyWhileAnElectionIsOpenedAndClosedNodeByNode(int count) throws Exception {
-        startAll(count);
+        startHosts(count, ClusterTimes.SHORT);
         Election first = open(1);
         awaitReady(first);
         awaitExplanation(first, Explanation.NOT_OPEN_ON + "=[n2, n3");
         assertThat(first.explain().toSentence()).contains("This election waits to be opened on nodes 2");
-        assertThat(nodes.get(1).explain().detail("notOpenElsewhere")).contains("[" + SHARD + "]");
+        assertThat(cluster.host(1).explain().detail("notOpenElsewhere")).contains("[" + SHARD + "]");
         for (int id = 2; id <= count; id++) {
             Election next = open(id);
             if (id == count / 2 + 1) {
@@ -89,11 +72,11 @@ class NamedElectionsDeploymentIT {
             }
             awaitReady(next);
         }
-        awaitVoters(nodes.values().stream().map(node -> node.elections().get(0)).toList());
-        assertThat(nodes.get(1).explain().detail("notOpenElsewhere")).isEmpty();
+        cluster.awaitLeader(SHARD, cluster.ids());
+        assertThat(cluster.host(1).explain().detail("notOpenElsewhere")).isEmpty();
 
         for (int id = count; id > 1; id--) {
-            nodes.get(id).elections().get(0).close();
+            cluster.host(id).elections().get(0).close();
             awaitReady(first);
         }
         awaitState(first, each -> each.leadership().leader().isEmpty());
@@ -102,20 +85,20 @@ class NamedElectionsDeploymentIT {
 
     @Test
     void nodeWithoutAMajorityIsNotReady() throws Exception {
-        startAll(3);
+        startHosts(3, ClusterTimes.LONG);
         Election first = open(1);
         awaitReady(first);
-        nodes.remove(2).close();
-        nodes.remove(3).close();
+        cluster.stop(2);
+        cluster.stop(3);
 
         awaitState(first, each -> Health.whyNotReady(each).orElse("").contains("1 of 3 voters is reachable"));
-        assertThat(nodes.get(1).explain().detail("notOpenElsewhere")).isEmpty();
+        assertThat(cluster.host(1).explain().detail("notOpenElsewhere")).isEmpty();
     }
 
     @Test
     void everyNodeKnowsTheServiceOfTheLeader() throws Exception {
-        startAll(3);
-        for (Election each : openEverywhere()) {
+        startHosts(3, ClusterTimes.LONG);
+        for (Election each : openOn(1, 2, 3)) {
             awaitState(
                     each,
                     election -> election.leaderService()
@@ -133,10 +116,10 @@ class NamedElectionsDeploymentIT {
 
     @Test
     void remedyForALostDiskWorks() throws Exception {
-        startAll(3);
-        List<Election> before = openEverywhere();
-        nodes.get(3).close();
-        start(3, describe(3).data(directory.resolve("empty")));
+        startHosts(3, ClusterTimes.SHORT);
+        List<Election> before = openOn(1, 2, 3);
+        cluster.stop(3);
+        cluster.startHost(cluster.builder(3).data(directory.resolve("empty")));
         Election wiped = open(3);
 
         awaitExplanation(wiped, "replacesLostDisk()");
@@ -144,40 +127,35 @@ class NamedElectionsDeploymentIT {
         assertThat(wiped.explain() + wiped.explain().toSentence() + wiped.whyMute())
                 .doesNotContain("node replace");
 
-        nodes.get(3).close();
-        start(3, describe(3).data(directory.resolve("empty")).replacesLostDisk());
+        cluster.stop(3);
+        cluster.startHost(cluster.builder(3).data(directory.resolve("empty")).replacesLostDisk());
         awaitVoters(List.of(before.get(0), before.get(1), open(3)));
     }
 
     @Test
     void damagedDirectoryIsRefusedWithTheRemedyForNamedElections() throws Exception {
-        startAll(2);
-        nodes.get(1).close();
+        startHosts(2, ClusterTimes.LONG);
+        cluster.stop(1);
         Files.delete(directory.resolve("n1/elections.journal"));
 
-        assertThatThrownBy(() -> start(1, describe(1)))
+        assertThatThrownBy(() -> cluster.startHost(cluster.builder(1)))
                 .hasMessageEndingWith("run the application with replacesLostDisk()");
     }
 
     @Test
     void changeOfVotersIsRefusedWithARemedyThatWorks() throws Exception {
-        String five = LoopbackPorts.peers(5);
-        peers = five.substring(0, five.indexOf(",4="));
-        for (int id = 1; id <= 3; id++) {
-            start(id, describe(id));
-        }
-        Election first = openEverywhere().get(0);
+        startHosts(3, ClusterTimes.SHORT);
+        Election first = openOn(1, 2, 3).get(0);
 
         assertThatThrownBy(() -> first.members().remove(3, progress -> {}))
                 .isInstanceOf(Members.RefusedException.class)
                 .hasMessageStartingWith("the members of a cluster with named elections")
                 .hasMessageContaining("stop all nodes");
 
-        closeAll();
-        peers = five;
+        cluster.stopAll();
         for (int id = 1; id <= 5; id++) {
-            start(id, describe(id));
+            cluster.startHost(cluster.builder(id, cluster.peers(1, 2, 3, 4, 5)));
         }
-        assertThat(openEverywhere()).hasSize(5);
+        assertThat(openOn(1, 2, 3, 4, 5)).hasSize(5);
     }
 }

@@ -4,20 +4,14 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.runtime.CapturedLog;
-import java.io.IOException;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,19 +24,17 @@ class NewVoterIT {
     @TempDir
     Path directory;
 
-    private final Map<Integer, Election> running = new TreeMap<>();
-    private String[] addresses;
+    @AutoClose
+    private ElectionCluster cluster;
+
     private int firstVoters;
     private boolean protectsWrites;
 
+    /** A moved disk waits for the end of a lease before it votes, so the times are short. */
     @BeforeEach
-    void chooseAddresses() throws Exception {
-        addresses = LoopbackPorts.peers(5).replaceAll("\\d=", "").split(",");
-    }
-
-    @AfterEach
-    void closeAll() {
-        running.values().forEach(Election::close);
+    void createCluster() throws Exception {
+        cluster = new ElectionCluster("new-voter", directory, 0);
+        cluster.useTimes(ClusterTimes.SHORT);
     }
 
     @ParameterizedTest
@@ -50,7 +42,7 @@ class NewVoterIT {
     void movedObserverGetsItsVoteIfALeaderRemains(int voters, boolean protectsWrites, int stopped) throws Exception {
         this.protectsWrites = protectsWrites;
         int observer = startVotersAndObserver(voters);
-        IntStream.rangeClosed(1, stopped).forEach(this::stop);
+        IntStream.rangeClosed(1, stopped).forEach(cluster::stop);
         restartOnCopy(observer);
 
         add(observer);
@@ -66,7 +58,7 @@ class NewVoterIT {
     @Test
     void ordinaryObserverCompletesTheMajorityWhileAVoterIsDown() throws Exception {
         startVotersAndObserver(3);
-        stop(1);
+        cluster.stop(1);
 
         add(4);
 
@@ -78,7 +70,7 @@ class NewVoterIT {
     @ValueSource(strings = {"start", "remove"})
     void movedObserverGetsNoVoteThatIsNeededWhileAVoterIsDown(String remedy) throws Exception {
         startVotersAndObserver(3);
-        stop(1);
+        cluster.stop(1);
         restartOnCopy(4);
 
         assertRefused(4, "n4 was once moved or restored", "Start or remove [n1] first");
@@ -102,7 +94,7 @@ class NewVoterIT {
         restartOnCopy(4);
         awaitVoteOf(4);
         members().remove(4, _ -> {});
-        stop(1);
+        cluster.stop(1);
 
         assertRefused(4, "n4 was once moved or restored", "Start or remove [n1] first");
 
@@ -120,7 +112,7 @@ class NewVoterIT {
 
         assertRefused(2, "n2 was once moved or restored", "remove it, and add its machine with a new number");
 
-        stop(2);
+        cluster.stop(2);
         members().remove(2, _ -> {});
         start(3);
         add(3);
@@ -139,7 +131,7 @@ class NewVoterIT {
 
         assertRefused(2, "its data directory was deleted", "Stop it, then put the directory back");
 
-        stop(2);
+        cluster.stop(2);
         Files.move(directory.resolve("gone"), directory.resolve("n2"));
         start(2);
         add(2);
@@ -154,63 +146,43 @@ class NewVoterIT {
         for (int id = 1; id <= observer; id++) {
             start(id);
         }
-        for (int id = 1; id <= voters; id++) {
-            awaitVoteOf(id);
-        }
-        members().add(observer, addresses[observer - 1] + "/observer", _ -> {});
-        await(() -> running.get(observer).leadership().leader().isPresent());
+        cluster.awaitLeader(IntStream.rangeClosed(1, voters).toArray());
+        members().add(observer, cluster.address(observer) + "/observer", _ -> {});
+        await(() -> cluster.node(observer).leadership().leader().isPresent());
         return observer;
     }
 
     private void start(int id) throws Exception {
-        String peers = IntStream.concat(IntStream.rangeClosed(1, firstVoters), IntStream.of(id))
+        int[] peers = IntStream.concat(IntStream.rangeClosed(1, firstVoters), IntStream.of(id))
                 .distinct()
-                .mapToObj(each -> each + "=" + addresses[each - 1] + (each > firstVoters ? "/observer" : ""))
-                .collect(Collectors.joining(","));
-        ElectionBuilder node = Election.builder("new-voter")
-                .node(id)
-                .peers(peers)
-                .heartbeat(Duration.ofMillis(50))
-                .timeout(Duration.ofMillis(500))
-                .withoutWarmUp()
-                .data(directory.resolve("n" + id));
+                .map(each -> each > firstVoters ? -each : each)
+                .toArray();
+        ElectionBuilder node = cluster.builder(id, cluster.peers(peers));
         if (protectsWrites) {
             Attachment<?> store = new AttachedStore().attachment;
             node.attach(store).protectsWritesOf(store.name());
         }
-        running.put(id, node.build().start());
-    }
-
-    private void stop(int id) {
-        running.remove(id).close();
+        cluster.start(node);
     }
 
     private void restartOnCopy(int id) throws Exception {
-        stop(id);
+        cluster.stop(id);
         Path original = Files.move(directory.resolve("n" + id), directory.resolve("original"));
-        copyFiles(original, Files.createDirectory(directory.resolve("n" + id)));
+        ElectionCluster.copy(original, cluster.data(id));
         start(id);
     }
 
-    private static void copyFiles(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.list(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(file.getFileName()));
-            }
-        }
-    }
-
     private Members members() {
-        return running.get(firstVoters).members();
+        return cluster.node(firstVoters).members();
     }
 
     private void add(int id) throws Exception {
-        members().add(id, addresses[id - 1], _ -> {});
+        members().add(id, cluster.address(id), _ -> {});
     }
 
     /** A command that gives the vote is cancelled, because it would wait for a leader for ever. */
     private void assertRefused(int id, String... reason) throws Exception {
-        assertThatThrownBy(() -> members().add(id, addresses[id - 1], step -> {
+        assertThatThrownBy(() -> members().add(id, cluster.address(id), step -> {
                     if (step.endsWith("gets its vote")) {
                         throw new CancellationException(step);
                     }
@@ -229,10 +201,10 @@ class NewVoterIT {
     }
 
     private void awaitVoteOf(int id) throws Exception {
-        await(() -> running.get(id).votingState().kind() == VotingState.Kind.VOTING, running.get(id)::explain);
+        await(() -> cluster.node(id).votingState().kind() == VotingState.Kind.VOTING, cluster.node(id)::explain);
     }
 
     private void awaitLeader() throws Exception {
-        await("a leader", () -> running.values().stream().anyMatch(Election::isLeader));
+        await("a leader", () -> cluster.nodes().values().stream().anyMatch(Election::isLeader));
     }
 }

@@ -8,22 +8,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.net.LoopbackPorts;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,42 +30,25 @@ class OwnSettingsIT {
     @TempDir
     Path directory;
 
-    private final Map<Integer, Election> nodes = new TreeMap<>();
+    @AutoClose
+    private ElectionCluster cluster;
+
     private final Set<Integer> elected = ConcurrentHashMap.newKeySet();
-    private List<Integer> ports;
     private Algorithm algorithm = Algorithm.BULLY;
     private int special;
     private String setting = "";
 
+    /** Each step waits for the hold-down of the preferred leader, so the times are short. */
     @BeforeEach
-    void findPorts() throws Exception {
-        ports = LoopbackPorts.find(5);
-    }
-
-    @AfterEach
-    void stopAll() {
-        nodes.values().forEach(Election::close);
-    }
-
-    private String address(int id) {
-        return "127.0.0.1:" + ports.get(id - 1);
-    }
-
-    private String peers(int... ids) {
-        return IntStream.of(ids).mapToObj(id -> id + "=" + address(id)).collect(Collectors.joining(","));
+    void createCluster() throws Exception {
+        cluster = new ElectionCluster("own", directory, 5);
+        cluster.useTimes(ClusterTimes.SHORT);
     }
 
     private ElectionBuilder node(int id, String peers) {
-        ElectionBuilder builder = Election.builder("own")
-                .node(id)
-                .peers(peers)
-                .data(directory.resolve("n" + id))
+        ElectionBuilder builder = cluster.builder(id, peers)
                 .algorithm(algorithm)
-                .heartbeat(Duration.ofMillis(40))
-                .timeout(Duration.ofMillis(250))
-                .lease(Duration.ofMillis(250))
-                .preemption(Preemption.afterStable(Duration.ofMillis(300)))
-                .withoutWarmUp()
+                .preemption(Preemption.afterStable(cluster.times().holdDown()))
                 .onElected(lead -> elected.add(id));
         return switch (id == special ? setting : "") {
             case "" -> builder;
@@ -80,22 +58,19 @@ class OwnSettingsIT {
         };
     }
 
-    private Election start(ElectionBuilder builder) throws ElectionStartException {
-        Election election = builder.build();
-        nodes.put(election.config().self().number(), election);
-        return election.start();
-    }
-
     /** Waits until all nodes vote, know the setting, and follow this leader. */
     private void awaitLeader(int id, String event) {
         await(
-                () -> nodes.values().stream()
+                () -> cluster.nodes().values().stream()
                         .allMatch(node -> node.votingState().kind() == VotingState.Kind.VOTING
-                                && node.control().reachableVoters().orElseThrow() == nodes.size()
+                                && node.control().reachableVoters().orElseThrow()
+                                        == cluster.nodes().size()
                                 && knowsSetting(node)
                                 && node.leadership().leader().equals(Optional.of(NodeId.of(id)))),
                 () -> "after " + event + ": "
-                        + nodes.values().stream().map(Election::explain).toList());
+                        + cluster.nodes().values().stream()
+                                .map(Election::explain)
+                                .toList());
     }
 
     private boolean knowsSetting(Election node) {
@@ -121,48 +96,50 @@ class OwnSettingsIT {
         special = id;
         setting = own;
         for (int founder = 2; founder <= 4; founder++) {
-            start(node(founder, peers(2, 3, 4)));
+            cluster.start(node(founder, cluster.peers(2, 3, 4)));
         }
         awaitLeader(first, "the start");
 
-        start(node(1, peers(1, 2, 3, 4)).joinIfRunning());
+        cluster.start(node(1, cluster.peers(1, 2, 3, 4)).joinIfRunning());
         awaitLeader(afterJoin, "a join");
 
-        Members members = nodes.get(1).members();
-        start(node(5, peers(1, 2, 3, 4, 5) + "/observer"));
-        members.add(5, address(5), step -> {});
+        Members members = cluster.node(1).members();
+        cluster.start(node(5, cluster.peers(1, 2, 3, 4, 5) + "/observer"));
+        members.add(5, cluster.address(5), step -> {});
         awaitLeader(last, "a promotion");
 
         members.remove(3, step -> {});
-        nodes.remove(3).close();
+        cluster.stop(3);
         awaitLeader(last, "a removal");
 
-        nodes.get(id).stop();
-        nodes.get(id).start();
+        cluster.node(id).stop();
+        cluster.node(id).start();
         awaitLeader(last, "a restart");
 
-        nodes.remove(id).close();
-        start(node(id, peers(1, 2, 4, 5)).data(directory.resolve("new")).replacesLostDisk());
+        cluster.stop(id);
+        cluster.start(node(id, cluster.peers(1, 2, 4, 5))
+                .data(directory.resolve("new"))
+                .replacesLostDisk());
         awaitLeader(last, "a replaced disk");
 
         if (own.equals("never") || own.equals("witness")) {
             assertThat(elected).doesNotContain(id);
             assertThat(members.list()).anyMatch(each -> each.id() == id && each.role() == Role.WITNESS);
         }
-        stopAll();
+        cluster.stopAll();
         assertThat(Members.stored(directory.resolve("new")).orElseThrow().peers())
                 .doesNotContain("witness");
     }
 
     @Test
     void lastWitnessLeadsIfItsCheckAllowsItUntilAVoterIsAdded() throws Exception {
-        Members members = start(node(2, peers(2))).members();
-        members.add(1, address(1) + "/observer", step -> {});
-        stopAll();
+        Members members = cluster.start(node(2, cluster.peers(2))).members();
+        members.add(1, cluster.address(1) + "/observer", step -> {});
+        cluster.stopAll();
         special = 2;
         setting = "never";
         AtomicBoolean isFit = new AtomicBoolean();
-        Election witness = start(node(2, peers(1, 2))
+        Election witness = cluster.start(node(2, cluster.peers(1, 2))
                 .eligibleWhen(
                         () -> isFit.get() ? Eligibility.eligible() : Eligibility.notEligible("unfit"),
                         Duration.ofMillis(10),
@@ -171,18 +148,18 @@ class OwnSettingsIT {
         isFit.set(true);
         awaitState(witness, Election::isLeader);
 
-        start(node(1, peers(2, 1) + "/observer"));
-        members.add(1, address(1), step -> {});
+        cluster.start(node(1, cluster.peers(2, 1) + "/observer"));
+        members.add(1, cluster.address(1), step -> {});
         awaitLeader(1, "a voter was added");
         assertThatThrownBy(() -> members.remove(1, step -> {})).hasMessageContaining("the only node that may lead");
     }
 
     @Test
     void failedCheckDoesNotCancelThePauseOfAStepDown() throws Exception {
+        cluster.useTimes(ClusterTimes.ENDLESS);
         AtomicBoolean isFit = new AtomicBoolean(true);
-        Election election = start(node(1, peers(1))
+        Election election = cluster.start(node(1, cluster.peers(1))
                 .preemption(Preemption.sticky())
-                .lease(Duration.ofMinutes(5))
                 .eligibleWhen(
                         () -> isFit.get() ? Eligibility.eligible() : Eligibility.mustNotLead("unfit"),
                         Duration.ofMillis(10),
@@ -206,10 +183,8 @@ class OwnSettingsIT {
 
     @Test
     void laterStepDownCancelsThePauseOfOneThatStillWaitsForTheWork() throws Exception {
-        Election election = start(node(1, peers(1))
-                .timeout(Duration.ofMinutes(1))
-                .lease(Duration.ofMinutes(1))
-                .preemption(Preemption.sticky()));
+        cluster.useTimes(ClusterTimes.ENDLESS);
+        Election election = cluster.start(node(1, cluster.peers(1)).preemption(Preemption.sticky()));
         await(election::isLeader);
         Semaphore firstMayGoOn = new Semaphore(0);
         Semaphore resumed = new Semaphore(0);

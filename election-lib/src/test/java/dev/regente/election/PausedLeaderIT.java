@@ -3,19 +3,18 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.runtime.CapturedLog;
 import dev.regente.support.Await;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +26,7 @@ class PausedLeaderIT {
     @TempDir
     Path dir;
 
-    private final List<Election> nodes = new ArrayList<>();
+    private ElectionCluster cluster;
     private final Semaphore mayEnd = new Semaphore(0);
     private final Map<Long, Integer> leaderByToken = new ConcurrentHashMap<>();
     /** The token of the first leadership whose work has begun. */
@@ -36,24 +35,19 @@ class PausedLeaderIT {
     @AfterEach
     void close() {
         mayEnd.release(1000);
-        nodes.forEach(Election::close);
+        cluster.close();
     }
 
-    private void start(int count, UnaryOperator<ElectionBuilder> settings) throws Exception {
-        String peers = LoopbackPorts.peers(count);
-        for (int id = 1; id <= count; id++) {
-            int self = id;
-            ElectionBuilder builder = Election.builder("paused")
-                    .node(id)
-                    .peers(peers)
-                    .data(dir.resolve("n" + id))
-                    .withoutWarmUp()
-                    .listener(event -> {
-                        if (event.kind() == ElectionEvent.Kind.ELECTED) {
-                            leaderByToken.put(event.term(), self);
-                        }
-                    });
-            nodes.add(settings.apply(builder).build().start());
+    private void start(int count, Consumer<ElectionBuilder> settings) throws Exception {
+        cluster = new ElectionCluster("paused", dir, count);
+        cluster.useTimes(ClusterTimes.SHORT);
+        cluster.configure((id, node) -> settings.accept(node.listener(event -> {
+            if (event.kind() == ElectionEvent.Kind.ELECTED) {
+                leaderByToken.put(event.term(), id);
+            }
+        })));
+        for (int id : cluster.ids()) {
+            cluster.start(id);
         }
     }
 
@@ -84,7 +78,7 @@ class PausedLeaderIT {
         await(() -> workToken.isDone() && leaderByToken.containsKey(workToken.get()));
         long token = workToken.get();
         int leaderId = leaderByToken.get(token);
-        Election leader = nodes.get(leaderId - 1);
+        Election leader = cluster.node(leaderId);
 
         pauseUntil(leader, () -> !leader.isLeader());
         await(mayEnd::hasQueuedThreads);
@@ -100,7 +94,7 @@ class PausedLeaderIT {
         try (CapturedLog log = new CapturedLog(ElectionDriver.class, "LOG")) {
             start(
                     3,
-                    builder -> builder.preemption(Preemption.afterStable(Duration.ofMillis(700)))
+                    builder -> builder.preemption(Preemption.afterStable(ClusterTimes.SHORT.holdDown()))
                             .metrics(new ElectionMetrics() {
                                 @Override
                                 public void paused(long nanos) {
@@ -109,8 +103,8 @@ class PausedLeaderIT {
                                     }
                                 }
                             }));
-            AwaitElection.awaitVoters(nodes);
-            Election preferred = nodes.get(2);
+            cluster.awaitLeader();
+            Election preferred = cluster.node(3);
             // Three rounds suffice, unless a pause of the machine outlasts the wait or the memory of the pauses.
             await(
                     () -> {
@@ -121,8 +115,8 @@ class PausedLeaderIT {
                         pauseUntil(
                                 preferred,
                                 () -> System.nanoTime() - end > 0
-                                        && (nodes.get(0).isLeader()
-                                                || nodes.get(1).isLeader()));
+                                        && (cluster.node(1).isLeader()
+                                                || cluster.node(2).isLeader()));
                         await(() -> pausedThreads.stream().anyMatch(name -> name.contains("n3")));
                         return preferred.explain().toString().contains("this process was paused or overloaded")
                                 && log.has("It is held back until");

@@ -1,12 +1,12 @@
 package dev.regente.election;
 
 import static dev.regente.election.AwaitElection.awaitExplanation;
-import static dev.regente.election.AwaitElection.awaitVoters;
+import static dev.regente.election.AwaitElection.awaitState;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,16 +23,6 @@ class RecoveryIT {
 
     @TempDir
     Path directory;
-
-    private ElectionBuilder builder(int id, String peers) {
-        return Election.builder("recovery")
-                .node(id)
-                .peers(peers)
-                .data(directory.resolve("n" + id))
-                .heartbeat(Duration.ofMillis(50))
-                .timeout(Duration.ofMillis(300))
-                .lease(Duration.ofMillis(300));
-    }
 
     private ElectionBuilder alone() {
         return SingleNode.builder("recovery").data(directory.resolve("n1"));
@@ -76,29 +66,22 @@ class RecoveryIT {
     @ParameterizedTest
     @EnumSource(names = {"TOKENS", "LEASED"})
     void failedLeaderOfThreeComesBack(Safety safety) throws Exception {
-        String peers = LoopbackPorts.peers(3);
-        List<Election> nodes = new ArrayList<>();
-        try {
-            for (int id = 1; id <= 3; id++) {
-                nodes.add(builder(id, peers).safety(safety).build().start());
-            }
+        try (ElectionCluster cluster = new ElectionCluster("recovery", directory, 3)) {
+            cluster.useTimes(ClusterTimes.SHORT);
+            cluster.configure((_, node) -> node.safety(safety));
+            int leader = cluster.startAll();
             for (int round = 0; round < 2; round++) {
-                awaitVoters(nodes);
-                Election failed =
-                        nodes.stream().filter(Election::isLeader).findFirst().orElseThrow();
-                long token = failed.lead().orElseThrow().token();
+                Election failed = cluster.node(leader);
+                long term = failed.leadership().term();
+
                 failed.local().requireDriver().loop().runOnLoop(Failures.NO_MEMORY::now);
-                await(() -> failed.lead().filter(lead -> lead.token() == token).isEmpty(), () -> "the end of its lead");
-                await(
-                        () -> nodes.stream()
-                                .allMatch(each -> each.leadership().leader().isPresent()
-                                        && each.whyMute().isEmpty()
-                                        && each.explain().toString().split("connected", -1).length == 3),
-                        () -> "a leader that all know: "
-                                + nodes.stream().map(Election::explain).toList());
+
+                awaitState(
+                        failed,
+                        node -> node.leadership().term() > term
+                                && node.whyMute().isEmpty());
+                leader = cluster.awaitLeader();
             }
-        } finally {
-            nodes.forEach(Election::close);
         }
     }
 

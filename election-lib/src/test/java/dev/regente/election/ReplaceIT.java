@@ -5,25 +5,24 @@ import static dev.regente.election.AwaitElection.awaitVoters;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.net.LoopbackPorts;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.NodeId;
 import dev.regente.election.observe.Counters;
 import dev.regente.election.observe.ElectionHttp;
 import dev.regente.election.observe.Health;
 import dev.regente.election.runtime.CapturedLog;
+import dev.regente.support.ClusterTimes;
 import dev.regente.support.HttpAnswer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,42 +35,14 @@ class ReplaceIT {
     @TempDir
     Path directory;
 
-    private String peers;
-    private String peersWithObserver;
-    private final Map<Integer, AutoCloseable> running = new TreeMap<>();
+    @AutoClose
+    private ElectionCluster cluster;
 
+    /** A replacement waits for the end of a lease, and repeats its requests after a timeout, so the times are short. */
     @BeforeEach
-    void chooseAddresses() throws IOException {
-        String all = LoopbackPorts.peers(4);
-        peers = all.substring(0, all.lastIndexOf(','));
-        peersWithObserver = all + "/observer";
-    }
-
-    @AfterEach
-    void closeAll() throws Exception {
-        for (AutoCloseable each : running.values()) {
-            each.close();
-        }
-    }
-
-    private ElectionBuilder nodeBuilder(int id) {
-        return Election.builder("replaced")
-                .node(id)
-                .peers(peers)
-                .heartbeat(Duration.ofMillis(50))
-                .timeout(Duration.ofMillis(300))
-                .lease(Duration.ofMillis(300))
-                .data(directory.resolve("n" + id));
-    }
-
-    private Election start(int id) throws ElectionStartException {
-        Election node = nodeBuilder(id).build().start();
-        running.put(id, node);
-        return node;
-    }
-
-    private void stop(int id) throws Exception {
-        running.remove(id).close();
+    void createCluster() throws Exception {
+        cluster = new ElectionCluster("replaced", directory, 3);
+        cluster.useTimes(ClusterTimes.SHORT);
     }
 
     private void wipe(int id) throws IOException {
@@ -82,57 +53,39 @@ class ReplaceIT {
         }
     }
 
-    private static void awaitLeader(List<Election> nodes) throws Exception {
-        await(
-                () -> nodes.stream().anyMatch(Election::isLeader)
-                        && nodes.stream()
-                                .allMatch(each -> each.leadership()
-                                        .leader()
-                                        .equals(nodes.get(0).leadership().leader())),
-                () -> nodes.stream().map(Election::explain).toList().toString());
-    }
-
     private static String mute(Election election) {
-        return election.explain().details().stream()
-                .filter(detail -> detail.name().equals("mute"))
-                .map(detail -> detail.value())
-                .findFirst()
-                .orElse("");
+        return election.explain().detail(Explanation.NON_VOTING).orElse("");
     }
 
     /** Somebody restores the directory of a node from a copy, while another node is down. */
     @Test
     void nodeWithCopiedDirectoryVotesWhenAllOthersHaveAnswered() throws Exception {
-        Election first = start(1);
-        Election second = start(2);
-        Election third = start(3);
-        awaitVoters(List.of(first, second, third));
-        stop(1);
+        cluster.startAll();
+        cluster.stop(1);
         copyFirstNode();
         restoreFirstNode();
-        stop(2);
-        Election again = start(1);
+        cluster.stop(2);
+        Election again = cluster.start(1);
         await(() -> mute(again).contains("waits for the records of [n2]"), again::explain);
         assertThat(mute(again)).startsWith("its data directory returned from a copy");
-        Election secondAgain = start(2);
+        cluster.start(2);
         await(() -> mute(again).isEmpty(), again::explain);
-        awaitVoters(List.of(again, secondAgain, third));
+        cluster.awaitLeader();
     }
 
     @Test
     void restartOfAWaitingCopyIsNotReportedAsAClone() throws Exception {
-        Election third = start(3);
-        awaitVoters(List.of(start(1), start(2), third));
-        stop(1);
-        stop(2);
+        cluster.startAll();
+        cluster.stop(1);
+        cluster.stop(2);
         copyFirstNode();
         restoreFirstNode();
         try (CapturedLog log = new CapturedLog(ElectionDriver.class, "LOG")) {
-            Election waiting = start(1);
+            Election waiting = cluster.start(1);
             await(() -> mute(waiting).contains("waits for the records of [n2]"), waiting::explain);
-            stop(1);
+            cluster.stop(1);
 
-            Election again = start(1);
+            Election again = cluster.start(1);
             await(() -> mute(again).contains("waits for the records of [n2]"), again::explain);
 
             assertThat(log.lines).noneMatch(line -> line.contains("If a clone of this node is running"));
@@ -142,18 +95,18 @@ class ReplaceIT {
     /** The copy is made after the installation, before the cluster forms. So it has no vote, but the node has voted since. */
     @Test
     void copyFromBeforeTheFirstVoteWaitsForAllOthers() throws Exception {
-        start(1);
-        stop(1);
+        cluster.start(1);
+        cluster.stop(1);
         copyFirstNode();
-        Election second = start(2);
-        awaitVoters(List.of(start(1), second, start(3)));
-        stop(1);
-        stop(3);
+        cluster.startAll();
+        cluster.stop(1);
+        cluster.stop(3);
         restoreFirstNode();
-        Election again = start(1);
+        Election again = cluster.start(1);
         // It waits as a new disk, and once node 2 has admitted that, as a restored one.
         await(() -> mute(again).matches(".*waits (to hear whether|for the records of) \\[n3].*"), again::explain);
-        awaitVoters(List.of(again, second, start(3)));
+        cluster.start(3);
+        cluster.awaitLeader();
     }
 
     private void copyFirstNode() throws IOException {
@@ -172,14 +125,12 @@ class ReplaceIT {
 
     @Test
     void nodeWithWipedDiskVotesOnlyAfterReplacement() throws Exception {
-        Election first = start(1);
-        Election second = start(2);
-        Election third = start(3);
-        awaitVoters(List.of(first, second, third));
-        long before = second.leadership().term();
-        stop(1);
+        cluster.startAll();
+        Election third = cluster.node(3);
+        long before = third.leadership().term();
+        cluster.stop(1);
         wipe(1);
-        Election again = start(1);
+        Election again = cluster.start(1);
         await(() -> mute(again).startsWith("another disk was node 1 before"), again::explain);
         assertThat(mute(again)).endsWith("run node replace");
         // a rolling replacement must stop at this node
@@ -189,42 +140,43 @@ class ReplaceIT {
             assertThat(get(http, "metrics")).contains("regente_mute{cluster=\"replaced\",node=\"1\"} 1\n");
         }
         // two of three nodes run, but one of them has no vote: there is no majority
-        stop(2);
+        cluster.stop(2);
         for (Election each : List.of(third, again)) {
             await(() -> each.leadership().leader().isEmpty(), each::explain);
         }
-        Election secondAgain = start(2);
-        awaitLeader(List.of(secondAgain, third));
+        cluster.start(2);
+        cluster.awaitLeader(2, 3);
 
         assertThat(again.control().request(new ElectionRequest.Replace(false))).isTrue();
         await(() -> mute(again).isEmpty(), again::explain);
-        awaitVoters(List.of(again, secondAgain, third));
+        cluster.awaitLeader();
         // the majority needs its vote now
-        stop(third.isLeader() ? 3 : 2);
-        awaitLeader(List.of(again, running.containsKey(3) ? third : secondAgain));
-        assertThat(again.leadership().term()).isGreaterThan(before);
+        cluster.stop(third.isLeader() ? 3 : 2);
+        cluster.awaitLeader();
+        awaitState(again, node -> node.leadership().term() > before);
     }
 
     @Test
     void voterThatMissedAForcedReplacementIsReportedUntilItIsAskedAgain() throws Exception {
-        Election third = start(3);
-        awaitVoters(List.of(start(1), start(2), third));
-        stop(1);
-        stop(2);
+        cluster.startAll();
+        Election third = cluster.node(3);
+        cluster.stop(1);
+        cluster.stop(2);
         wipe(2);
-        try (Election forced =
-                nodeBuilder(2).replacesLostDiskRiskingRepeatedTokens().build().start()) {
+        try (Election forced = cluster.builder(2)
+                .replacesLostDiskRiskingRepeatedTokens()
+                .build()
+                .start()) {
             awaitVoters(List.of(forced, third));
         }
         // The setting has no effect on a directory that votes.
-        Election second = nodeBuilder(2).replacesLostDisk().build().start();
-        running.put(2, second);
+        Election second = startReplacement(2);
         second.control().request(new ElectionRequest.Eligible(false, "a leader would be ready"));
         await(third::isLeader, third::explain);
 
         Election first;
         try (CapturedLog log = new CapturedLog(ElectionDriver.class, "LOG")) {
-            first = start(1);
+            first = cluster.start(1);
             await(() -> log.has("stop this node and run 'regente node replace --cluster "), () -> log.lines);
         }
         await(() -> Health.whyNotReady(second).orElse("").contains("it is ignored by node 1"), second::explain);
@@ -232,15 +184,15 @@ class ReplaceIT {
 
         second.control().request(new ElectionRequest.Replace(false));
         await(() -> Health.whyNotReady(second).isEmpty(), second::explain);
-        stop(3);
+        cluster.stop(3);
         await(first::isLeader, first::explain);
     }
 
     @Test
     void replacementsWaitForTheSurvivor() throws Exception {
-        awaitVoters(List.of(start(1), start(2), start(3)));
+        cluster.startAll();
         for (int id = 1; id <= 3; id++) {
-            stop(id);
+            cluster.stop(id);
         }
         wipe(2);
         wipe(3);
@@ -250,7 +202,7 @@ class ReplaceIT {
             await(() -> each.control().reachableVoters().orElse(0) == 2, each::explain);
         }
 
-        start(1);
+        cluster.start(1);
 
         // After a founding, these nodes would have nothing to say about each other's disks.
         await(() -> mute(second).contains("which are lost too"), second::explain);
@@ -258,13 +210,12 @@ class ReplaceIT {
 
     @Test
     void replacementsFoundAClusterIfAllAreNew() throws Exception {
-        awaitVoters(List.of(startReplacement(1), startReplacement(2), startReplacement(3)));
+        cluster.configure((_, node) -> node.replacesLostDisk());
+        cluster.startAll();
     }
 
     private Election startReplacement(int id) throws ElectionStartException {
-        Election node = nodeBuilder(id).replacesLostDisk().build().start();
-        running.put(id, node);
-        return node;
+        return cluster.start(cluster.builder(id).replacesLostDisk());
     }
 
     private static String get(ElectionHttp http, String path) throws Exception {
@@ -277,93 +228,73 @@ class ReplaceIT {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void volatileClusterRecoversAfterRestartOfMajority(int survivor) throws Exception {
-        List<Election> nodes = new ArrayList<>();
-        for (int id = 1; id <= 3; id++) {
-            nodes.add(startVolatile(id));
-        }
-        awaitVoters(nodes);
+        cluster.configure((_, node) -> node.data(null).volatileData());
+        cluster.startAll();
 
         int other = 4 - survivor;
-        stop(2);
-        stop(other);
-        nodes.set(1, startVolatile(2));
-        nodes.set(other - 1, startVolatile(other));
-        awaitLeader(nodes);
-        for (Election each : nodes) {
+        cluster.stop(2, other);
+        cluster.start(2);
+        cluster.start(other);
+
+        cluster.awaitLeader();
+        for (Election each : cluster.nodes().values()) {
             await(() -> each.whyMute().isEmpty(), each::explain);
         }
-    }
-
-    private Election startVolatile(int id) throws ElectionStartException {
-        Election node = nodeBuilder(id).data(null).volatileData().build().start();
-        running.put(id, node);
-        return node;
     }
 
     /** An observer is not asked before a voter is replaced, so it must accept the new disk by itself. */
     @Test
     void observerFollowsReplacedVoter() throws Exception {
-        peers = peersWithObserver;
-        Election first = start(1);
-        Election second = start(2);
-        Election observer = start(4);
-        Election third = start(3);
-        awaitVoters(List.of(first, second, third));
-        awaitLeader(List.of(first, second, third, observer));
-        stop(3);
+        String peers = cluster.peers(1, 2, 3, -4);
+        for (int id : new int[] {1, 2, 4, 3}) {
+            cluster.start(id, peers);
+        }
+        cluster.awaitLeader();
+
+        cluster.stop(3);
         wipe(3);
-        awaitLeader(List.of(first, second, observer));
-        Election again = start(3);
+        cluster.awaitLeader();
+        Election again = cluster.start(3, peers);
         await(() -> mute(again).startsWith("another disk was node 3 before"), again::explain);
         assertThat(again.control().request(new ElectionRequest.Replace(false))).isTrue();
-        awaitLeader(List.of(first, second, again, observer));
-        awaitState(again, replaced -> {
+        cluster.awaitLeader();
+
+        await("the observer follows node 3", () -> {
             // whichever leads now; the target of a transfer may still lose its election
-            Stream.of(first, second).forEach(each -> each.handOff(3).join());
-            return replaced.isLeader();
+            Stream.of(1, 2).forEach(id -> cluster.node(id).handOff(3).join());
+            return cluster.node(4).leadership().leader().equals(Optional.of(NodeId.of(3)));
         });
-        awaitLeader(List.of(again, observer));
     }
 
     @Test
     void replacementCoversAllElectionsOfNode() throws Exception {
         List<String> names = List.of("duty-1", "duty-2", "duty-3", "duty-4", "duty-5");
-        Map<Integer, ElectionNode> nodes = new TreeMap<>();
         for (int id = 1; id <= 3; id++) {
-            nodes.put(id, open(id, names));
+            open(id, names);
         }
         for (String name : names) {
-            awaitVoters(of(nodes, name));
+            cluster.awaitLeader(name, 1, 2, 3);
         }
-        stop(1);
+        cluster.stop(1);
         wipe(1);
-        nodes.put(1, open(1, names));
+        open(1, names);
         for (String name : names) {
-            Election lost = nodes.get(1).find(name).orElseThrow();
+            Election lost = cluster.host(1).find(name).orElseThrow();
             await(() -> mute(lost).startsWith("another disk was node 1 before"), lost::explain);
         }
-        assertThat(nodes.get(1).request(new ElectionRequest.Replace(false))).isTrue();
+        assertThat(cluster.host(1).request(new ElectionRequest.Replace(false))).isTrue();
         for (String name : names) {
-            Election lost = nodes.get(1).find(name).orElseThrow();
+            Election lost = cluster.host(1).find(name).orElseThrow();
             await(() -> mute(lost).isEmpty(), lost::explain);
         }
-        stop(3);
-        nodes.remove(3);
+        cluster.stop(3);
         for (String name : names) {
-            awaitLeader(of(nodes, name));
+            cluster.awaitLeader(name, 1, 2);
         }
     }
 
-    private ElectionNode open(int id, List<String> names) throws ElectionStartException {
-        ElectionNode node = nodeBuilder(id).buildNode().start();
-        running.put(id, node);
+    private void open(int id, List<String> names) throws ElectionStartException {
+        ElectionNode node = cluster.startHost(cluster.builder(id));
         names.forEach(name -> node.election(name).open());
-        return node;
-    }
-
-    private static List<Election> of(Map<Integer, ElectionNode> nodes, String name) {
-        return nodes.values().stream()
-                .map(node -> node.find(name).orElseThrow())
-                .toList();
     }
 }

@@ -1,17 +1,15 @@
 package dev.regente.election;
 
 import static dev.regente.election.AwaitElection.awaitExplanation;
-import static dev.regente.election.AwaitElection.awaitVoters;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.platform.ProcessFileSystem;
 import dev.regente.election.platform.VolatileDisk;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,23 +26,24 @@ class SlowSuccessorIT {
     @TempDir
     Path directory;
 
-    private final List<Election> nodes = new ArrayList<>();
+    private ElectionCluster cluster;
     private final List<String> reasonsOfNode3 = new CopyOnWriteArrayList<>();
     private VolatileDisk disk;
     private Path slowDirectory;
-    private String peers;
 
     @BeforeEach
     void prepare() throws Exception {
         disk = new VolatileDisk();
         slowDirectory = disk.startProcess(Integer.MAX_VALUE).resolve("n3");
-        peers = LoopbackPorts.peers(3).replaceFirst(",", "/witness,");
+        cluster = new ElectionCluster("slow", directory, 3);
+        // Both tests wait for the end of the timeout.
+        cluster.useTimes(ClusterTimes.SHORT.withTimeout(TIMEOUT).withLease(Duration.ofSeconds(3)));
     }
 
     @AfterEach
     void closeAll() throws Exception {
         setBeforeFsync(() -> {});
-        nodes.forEach(Election::close);
+        cluster.close();
         disk.close();
     }
 
@@ -57,30 +56,22 @@ class SlowSuccessorIT {
         Election first = start(1, preemption);
         Election second = start(2, preemption);
         start(3, Preemption.sticky());
-        awaitVoters(nodes);
-        nodes.remove(2).close();
+        cluster.awaitLeader();
+        cluster.stop(3);
         reasonsOfNode3.clear();
         await("node 2 leads", () -> second.isLeader() || first.handOff(2).join().done());
         return second;
     }
 
     private Election start(int id, Preemption preemption) throws Exception {
-        Election node = Election.builder("slow")
-                .node(id)
-                .peers(peers)
-                .timeout(TIMEOUT)
-                .lease(Duration.ofSeconds(3))
+        return cluster.start(cluster.builder(id, cluster.peers().replaceFirst(",", "/witness,"))
                 .preemption(preemption)
-                .data(id == 3 ? slowDirectory : directory.resolve("n" + id))
+                .data(id == 3 ? slowDirectory : cluster.data(id))
                 .listener(event -> {
                     if (id == 3) {
                         reasonsOfNode3.add(event.reason());
                     }
-                })
-                .build()
-                .start();
-        nodes.add(node);
-        return node;
+                }));
     }
 
     @Test
@@ -105,7 +96,7 @@ class SlowSuccessorIT {
     void removalOfTheLeaderStopsWhenNoFollowerWins() throws Exception {
         Election leader = electNode2(Preemption.sticky());
         start(3, Preemption.sticky());
-        awaitVoters(nodes);
+        cluster.awaitLeader();
         // Node 3 cannot store its vote for itself before node 2 has won again.
         setBeforeFsync(() -> await("node 2 leads again", leader::isLeader));
 
@@ -116,6 +107,8 @@ class SlowSuccessorIT {
 
         setBeforeFsync(() -> {});
         leader.members().remove(2, step -> {});
-        assertThat(nodes.get(2).members().list()).extracting(Members.Member::id).containsExactly(1, 3);
+        assertThat(cluster.node(3).members().list())
+                .extracting(Members.Member::id)
+                .containsExactly(1, 3);
     }
 }

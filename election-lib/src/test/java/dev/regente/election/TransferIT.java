@@ -6,13 +6,12 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
+import dev.regente.support.ClusterTimes;
 import dev.regente.support.JdbcCall;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -30,8 +29,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the result of a leadership transfer says, on real nodes. */
 class TransferIT {
-    /** Longer than any stall of a busy machine. */
-    private static final Duration LONG = Duration.ofMinutes(1);
 
     enum Confirmation {
         MAJORITY,
@@ -46,7 +43,7 @@ class TransferIT {
     @TempDir
     Path directory;
 
-    private final List<Election> nodes = new ArrayList<>();
+    private ElectionCluster cluster;
     private final List<Lead> runs = new CopyOnWriteArrayList<>();
     private final Map<Integer, Outage> outages = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
@@ -55,23 +52,19 @@ class TransferIT {
     void closeAll() {
         outages.clear();
         testEnded.complete(null);
-        nodes.forEach(Election::close);
+        cluster.close();
     }
 
     /** Starts three nodes, and returns the leader once both others could succeed it. */
     private Election start(Confirmation confirmation, UnaryOperator<ElectionBuilder> more) throws Exception {
-        String peers = LoopbackPorts.peers(3);
-        for (int id = 1; id <= 3; id++) {
-            ElectionBuilder node = Election.builder("relay").lease(LONG).withoutWarmUp();
-            if (confirmation == Confirmation.MAJORITY) {
-                node.node(id).peers(peers).data(directory.resolve("n" + id));
-            } else {
-                node.register(JdbcRegister.of(createDatabase(id))).bind("127.0.0.1:0");
-            }
-            nodes.add(more.apply(node).whileLeader(this::work).build().start());
+        cluster = new ElectionCluster("relay", directory, 3);
+        for (int id : cluster.ids()) {
+            ElectionBuilder node = confirmation == Confirmation.MAJORITY
+                    ? cluster.builder(id)
+                    : cluster.builder(JdbcRegister.of(createDatabase(id)));
+            cluster.start(more.apply(node).whileLeader(this::work));
         }
-        AwaitElection.awaitVoters(nodes);
-        Election leader = awaitLeader();
+        Election leader = cluster.node(cluster.awaitLeader());
         followersOf(leader).forEach(follower -> awaitSuccessor(leader, number(follower)));
         return leader;
     }
@@ -96,12 +89,15 @@ class TransferIT {
     }
 
     private Election awaitLeader() {
-        await(() -> nodes.stream().anyMatch(Election::isLeader));
-        return nodes.stream().filter(Election::isLeader).findAny().orElseGet(this::awaitLeader);
+        await(() -> cluster.nodes().values().stream().anyMatch(Election::isLeader));
+        return cluster.nodes().values().stream()
+                .filter(Election::isLeader)
+                .findAny()
+                .orElseGet(this::awaitLeader);
     }
 
     private List<Election> followersOf(Election leader) {
-        return nodes.stream().filter(node -> node != leader).toList();
+        return cluster.nodes().values().stream().filter(node -> node != leader).toList();
     }
 
     private static int number(Election node) {
@@ -111,7 +107,7 @@ class TransferIT {
     @ParameterizedTest
     @EnumSource
     void targetLeadsWhenTheTransferIsDone(Confirmation confirmation) throws Exception {
-        Election leader = start(confirmation, node -> node.timeout(Duration.ofSeconds(5)));
+        Election leader = start(confirmation, UnaryOperator.identity());
         Election target = followersOf(leader).get(0);
         assertThat(leader.handOff(number(target)).join())
                 .isEqualTo(new HandOffResult(true, target.config().self(), "handed-off"));
@@ -120,7 +116,7 @@ class TransferIT {
         awaitSuccessor(target, 0);
         HandOffResult toAny = target.handOff().join();
         assertThat(toAny.done()).isTrue();
-        assertThat(nodes.stream().filter(Election::isLeader))
+        assertThat(cluster.nodes().values().stream().filter(Election::isLeader))
                 .singleElement()
                 .returns(toAny.target(), next -> next.config().self())
                 .isNotSameAs(target);
@@ -129,7 +125,8 @@ class TransferIT {
     @ParameterizedTest
     @EnumSource
     void transferToAPausedTargetIsNotDone(Confirmation confirmation) throws Exception {
-        Election leader = start(confirmation, node -> node.timeout(Duration.ofSeconds(3)));
+        Election leader =
+                start(confirmation, node -> node.timeout(Duration.ofSeconds(3)).lease(ClusterTimes.ENDLESS.lease()));
         Election target = followersOf(leader).get(0);
         CompletableFuture<Void> paused = new CompletableFuture<>();
         target.local().requireDriver().loop().runOnLoop(() -> {
@@ -147,7 +144,7 @@ class TransferIT {
     @ParameterizedTest
     @EnumSource
     void transferThatIsCertainToBeRefusedLeavesTheTaskAlone(Confirmation confirmation) throws Exception {
-        Election leader = start(confirmation, node -> node.timeout(Duration.ofSeconds(5)));
+        Election leader = start(confirmation, UnaryOperator.identity());
         Lead lead = leader.lead().orElseThrow();
         await(() -> runs.contains(lead));
         assertThat(leader.handOff(99).join()).isEqualTo(new HandOffResult(false, NodeId.of(99), "not-another-node"));
@@ -164,8 +161,10 @@ class TransferIT {
     @ParameterizedTest
     @EnumSource
     void instanceWithoutItsStoreIsNoTargetAndNotReadyUntilTheStoreIsBack(Outage outage) throws Exception {
-        start(Confirmation.DATABASE, node -> node.lease(Duration.ofSeconds(3)));
-        Election cutOff = nodes.get(2);
+        start(
+                Confirmation.DATABASE,
+                node -> ElectionCluster.setTimes(node, ClusterTimes.SHORT).lease(Duration.ofSeconds(3)));
+        Election cutOff = cluster.node(3);
         outages.put(3, outage);
         awaitState(
                 cutOff,
@@ -186,7 +185,7 @@ class TransferIT {
 
     @Test
     void callThatTheEventLoopHasNotAnsweredTransfersNothingLater() throws Exception {
-        Election leader = start(Confirmation.DATABASE, node -> node.timeout(LONG));
+        Election leader = start(Confirmation.DATABASE, node -> ElectionCluster.setTimes(node, ClusterTimes.ENDLESS));
         Lead lead = leader.lead().orElseThrow();
         leader.local().requireDriver().loop().runOnLoop(testEnded::join);
         assertThat(leader.handOff().join().reason()).isEqualTo("does-not-answer");

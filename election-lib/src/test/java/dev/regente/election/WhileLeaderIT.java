@@ -3,11 +3,11 @@ package dev.regente.election;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
 import dev.regente.election.platform.NanoClock;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.support.ClusterTimes;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,9 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -37,8 +35,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The promises of {@code whileLeader}, on real nodes. An interrupted task returns only when the test lets it. */
 class WhileLeaderIT {
-    /** Longer than any stall of a busy machine, so that only the test ends a leadership. */
-    private static final Duration LEASE = Duration.ofSeconds(12);
 
     private static final Duration NO_LIMIT = Duration.ofMinutes(10);
 
@@ -58,27 +54,24 @@ class WhileLeaderIT {
     @TempDir
     Path directory;
 
-    private final List<AutoCloseable> opened = new ArrayList<>();
-    private final Map<Integer, Election> nodes = new ConcurrentHashMap<>();
     /** Lines such as {@code 1 begins}, in their order. */
     private final List<String> work = new CopyOnWriteArrayList<>();
 
     private final Semaphore mayReturn = new Semaphore(0);
     private CountDownLatch mayBegin = new CountDownLatch(0);
-    private Duration lease = LEASE;
-    private String peers;
+    private ElectionCluster cluster;
+    private final List<Process> processes = new ArrayList<>();
 
     @BeforeEach
-    void chooseAddresses() throws Exception {
-        peers = LoopbackPorts.peers(3);
+    void createCluster() throws Exception {
+        cluster = new ElectionCluster("work", directory, 3);
     }
 
     @AfterEach
     void closeAll() throws Exception {
         mayReturn.release(1000);
-        for (AutoCloseable each : opened) {
-            each.close();
-        }
+        cluster.close();
+        processes.forEach(Process::destroyForcibly);
     }
 
     private LeaderTask createTask(int id) {
@@ -95,35 +88,23 @@ class WhileLeaderIT {
         };
     }
 
-    private ElectionBuilder node(int id, String itsPeers) {
-        return Election.builder("work")
-                .node(id)
-                .peers(itsPeers)
-                .data(directory.resolve("n" + id))
-                .lease(lease)
-                .withoutWarmUp();
-    }
-
     private Election start(int id, ElectionBuilder node) throws Exception {
-        nodes.put(id, node.build());
-        opened.add(nodes.get(id));
-        return nodes.get(id).start();
+        // A task may use its node before start() has returned.
+        return cluster.add(id, node.build()).start();
     }
 
     private Election startAlone(UnaryOperator<ElectionBuilder> more) throws Exception {
-        return start(1, more.apply(node(1, peers.split(",")[0])));
+        return start(1, more.apply(cluster.builder(1, cluster.peers(1))));
     }
 
     private void start(Kind kind, int id, Preemption preemption) throws Exception {
         if (kind == Kind.NAMED) {
-            ElectionNode many =
-                    node(id, peers).preemption(preemption).buildNode().start();
-            opened.add(many);
-            nodes.put(
+            ElectionNode many = cluster.startHost(cluster.builder(id).preemption(preemption));
+            cluster.add(
                     id,
                     many.election("duty").whileLeader(createTask(id), NO_LIMIT).open());
         } else if (kind == Kind.SINGLE) {
-            start(id, node(id, peers).preemption(preemption).whileLeader(createTask(id), NO_LIMIT));
+            start(id, cluster.builder(id).preemption(preemption).whileLeader(createTask(id), NO_LIMIT));
         } else {
             start(id, nodeOfDatabase().whileLeader(createTask(id), NO_LIMIT));
         }
@@ -131,15 +112,15 @@ class WhileLeaderIT {
 
     /** A cluster is founded only with all its voters, so node 3 takes part without being a candidate, and stops. */
     private void foundWithNode3(Kind kind, Preemption preemption) throws Exception {
-        ElectionBuilder third = node(3, peers).preemption(preemption).priority(ElectionBuilder.NEVER);
+        ElectionBuilder third = cluster.builder(3).preemption(preemption).priority(ElectionBuilder.NEVER);
         if (kind == Kind.NAMED) {
             try (ElectionNode many = third.buildNode().start()) {
                 AwaitElection.awaitVoters(List.of(
-                        nodes.get(1), nodes.get(2), many.election("duty").open()));
+                        cluster.node(1), cluster.node(2), many.election("duty").open()));
             }
         } else if (kind == Kind.SINGLE) {
             try (Election single = third.build().start()) {
-                AwaitElection.awaitVoters(List.of(nodes.get(1), nodes.get(2), single));
+                AwaitElection.awaitVoters(List.of(cluster.node(1), cluster.node(2), single));
             }
         }
     }
@@ -156,10 +137,7 @@ class WhileLeaderIT {
     private ElectionBuilder nodeOfDatabase() {
         JdbcDataSource database = new JdbcDataSource();
         database.setURL("jdbc:h2:mem:" + directory.getFileName() + ";DB_CLOSE_DELAY=-1");
-        return Election.builder("work")
-                .register(JdbcRegister.of(database))
-                .bind("127.0.0.1:0")
-                .lease(LEASE);
+        return cluster.builder(JdbcRegister.of(database));
     }
 
     private int awaitWorker() {
@@ -169,7 +147,7 @@ class WhileLeaderIT {
 
     /** Opens {@link #mayBegin} once all nodes agree. A node that starts late can make the leader change its token. */
     private int awaitWorkerOfSettledCluster() {
-        AwaitElection.awaitVoters(List.copyOf(nodes.values()));
+        cluster.awaitLeader();
         mayBegin.countDown();
         return awaitWorker();
     }
@@ -202,7 +180,10 @@ class WhileLeaderIT {
     void successorBeginsAfterTheTaskHasReturned(Kind kind, Ending ending) throws Exception {
         boolean preempts = ending == Ending.PREEMPTION;
         Preemption preemption = preempts ? Preemption.afterStable(Duration.ofSeconds(6)) : Preemption.sticky();
-        lease = preempts ? Duration.ofSeconds(5) : LEASE;
+        if (preempts) {
+            // Node 3 waits for its hold-down, which is longer than the lease.
+            cluster.useTimes(ClusterTimes.of(Duration.ofSeconds(5)));
+        }
         mayBegin = new CountDownLatch(1);
         for (int id = 1; id <= (preempts ? 2 : 3); id++) {
             start(kind, id, preemption);
@@ -211,7 +192,7 @@ class WhileLeaderIT {
             foundWithNode3(kind, preemption);
         }
         int first = awaitWorkerOfSettledCluster();
-        Election leader = nodes.get(first);
+        Election leader = cluster.node(first);
         awaitRenewal(leader);
         AwaitElection.awaitSuccessor(leader, 0);
         CompletableFuture<?> call = switch (ending) {
@@ -250,7 +231,7 @@ class WhileLeaderIT {
         await(() -> work.size() == 4, () -> work);
         assertThat(work).containsExactly("1 begins", "1 is interrupted", "1 returns", "1 begins");
 
-        nodes.get(2).close();
+        cluster.node(2).close();
         node.stop();
         assertThat(node.isLeader()).isFalse();
         assertThat(work).doesNotContain("1 returns too late");
@@ -265,19 +246,20 @@ class WhileLeaderIT {
     @ParameterizedTest
     @CsvSource({"false", "true"})
     void refusedPreemptionIsNotRepeatedForATargetThatHasStopped(boolean startsAgain) throws Exception {
+        cluster.useTimes(ClusterTimes.LONG.withTimeout(ClusterTimes.SHORT.timeout()));
         mayBegin = new CountDownLatch(1);
         List<String> trace = new CopyOnWriteArrayList<>();
         for (int id = 1; id <= 3; id++) {
             start(
                     id,
-                    node(id, peers)
+                    cluster.builder(id)
                             .preemption(Preemption.afterStable(NO_LIMIT))
                             .trace(trace::add)
                             .whileLeader(createTask(id), Duration.ofMillis(100)));
         }
         int first = awaitWorkerOfSettledCluster();
-        Election leader = nodes.get(first);
-        Election target = nodes.get(first % 3 + 1);
+        Election leader = cluster.node(first);
+        Election target = cluster.node(first % 3 + 1);
         AwaitElection.awaitSuccessor(leader, 0);
         assertThat(leader.handOff(0).join().done()).isFalse();
         ElectionDriver driver = leader.local().requireDriver();
@@ -319,15 +301,17 @@ class WhileLeaderIT {
             start(kind, id, Preemption.sticky());
         }
         int first = awaitWorkerOfSettledCluster();
-        Election old = nodes.get(first);
+        Election old = cluster.node(first);
         ElectionDriver driver = old.local().requireDriver();
         long token = old.lead().orElseThrow().token();
         driver.loop().runOnLoop(() -> driver.ask(new ElectionAsk.Expired(token)));
         await(() -> work.size() == 3, () -> work);
         await(() -> old.explain().toSentence().matches(".*no candidate until it has.*WhileLeaderIT.*"), old::explain);
         assertThat(old.isLeader()).isFalse();
-        Election next =
-                nodes.values().stream().filter(Election::isLeader).findAny().orElseThrow();
+        Election next = cluster.nodes().values().stream()
+                .filter(Election::isLeader)
+                .findAny()
+                .orElseThrow();
         // Ask the kernel directly, because handOff would first wait for the successor's task.
         ElectionDriver successor = next.local().requireDriver();
         var transfer = new ElectionAsk.HandOff(old.config().self());
@@ -357,7 +341,7 @@ class WhileLeaderIT {
 
     private void letOldTaskReturn() {
         mayReturn.release();
-        await(() -> !nodes.get(1).local().state.task.isLeftOver());
+        await(() -> !cluster.node(1).local().state.task.isLeftOver());
     }
 
     @Test
@@ -400,7 +384,7 @@ class WhileLeaderIT {
 
     @Test
     void blockedLoopStopsTheTaskAndCloseWaitsForItWithoutALease() throws Exception {
-        lease = Duration.ofSeconds(3);
+        cluster.useTimes(ClusterTimes.of(Duration.ofSeconds(3)));
         Election node = startAlone(it -> it.whileLeader(createTask(1), NO_LIMIT));
         awaitWorker();
         Semaphore loopMayGoOn = new Semaphore(0);
@@ -447,8 +431,7 @@ class WhileLeaderIT {
 
     @Test
     void slowNamedElectionDoesNotHoldUpTheOthersOfItsNode() throws Exception {
-        ElectionNode many = node(1, peers.split(",")[0]).buildNode().start();
-        opened.add(many);
+        ElectionNode many = cluster.startHost(cluster.builder(1, cluster.peers(1)));
         Election slow = many.election("a").whileLeader(createTask(1), NO_LIMIT).open();
         List<ElectionEvent.Kind> events = new CopyOnWriteArrayList<>();
         Election quick = many.election("b")
@@ -485,7 +468,7 @@ class WhileLeaderIT {
                     .peers("1=127.0.0.1:0")
                     .volatileData()
                     .withoutWarmUp()
-                    .lease(LEASE)
+                    .lease(ClusterTimes.LONG.lease())
                     .listener(event ->
                             exitIf(exit == Exit.LISTENER_OF_LEADER && event.kind() == ElectionEvent.Kind.ELECTED))
                     .onRevoked((lead, reason) -> exitIf(exit == Exit.ON_REVOKED))
@@ -531,7 +514,7 @@ class WhileLeaderIT {
                         java, "-XX:TieredStopAtLevel=1", "-cp", path, ExitingTask.class.getName(), exit.name())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        opened.add(process::destroyForcibly);
+        processes.add(process);
         await(() -> !process.isAlive());
         assertThat(process.exitValue()).isEqualTo(exit == Exit.OTHER_THREAD || exit == Exit.ON_REVOKED ? 4 : 3);
     }
@@ -559,7 +542,7 @@ class WhileLeaderIT {
     @Test
     void singleActionIsAStepOnlyOnTheThreadOfTheTask() throws Exception {
         Election node = startAlone(it -> it.whileLeader(
-                lead -> nodes.get(1).tryAsLeader(token -> {
+                lead -> cluster.node(1).tryAsLeader(token -> {
                     work.add("1 begins");
                     mayReturn.acquireUninterruptibly();
                     work.add("deferred " + lead.isInterruptDeferred());
@@ -582,12 +565,12 @@ class WhileLeaderIT {
         startWithFollower(it -> it.whileLeader(
                 lead -> {
                     mayReturn.acquire();
-                    work.add(nodes.get(1).handOff(2).join().reason());
+                    work.add(cluster.node(1).handOff(2).join().reason());
                 },
                 NO_LIMIT));
         mayReturn.release();
         await(() -> !work.isEmpty());
-        assertThat(nodes.get(1).isLeader()).isFalse();
+        assertThat(cluster.node(1).isLeader()).isFalse();
         assertThat(work.get(0)).isIn("handed-off", "the-target-did-not-take-over");
     }
 
@@ -596,7 +579,7 @@ class WhileLeaderIT {
         AtomicInteger runs = new AtomicInteger();
         startAlone(it -> it.whileLeader(
                 lead -> {
-                    Election own = nodes.get(1);
+                    Election own = cluster.node(1);
                     if (runs.incrementAndGet() == 1) {
                         work.add(own.handOff(0).join().reason());
                         lead.onStop(() -> work.add("the hook runs" + (lead.isValid() ? "" : " too late")));
