@@ -3,6 +3,7 @@ package dev.regente.sales.http;
 import dev.regente.election.tls.ServerTls;
 import dev.regente.sales.http.access.AddressRange;
 import dev.regente.sales.http.access.RequestLimits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -20,6 +21,8 @@ import javax.net.ssl.SSLContext;
  * @param proxies the addresses of trusted proxies. For a request from such a proxy, the client's address is taken from
  *     the header {@code X-Forwarded-For}
  * @param plainAllowed whether requests may be forwarded to another machine without encryption
+ * @param maxHold how long a request may wait for a coordinator before the client gets an error. A follower
+ *     waits half as long for a new login session to be replicated to it
  */
 public record HttpSettings(
         String host,
@@ -29,4 +32,9 @@ public record HttpSettings(
         Optional<SSLContext> proxyTrust,
         RequestLimits limits,
         List<AddressRange> proxies,
-        boolean plainAllowed) {}
+        boolean plainAllowed,
+        Duration maxHold) {
+
+    /** The usual value of {@link #maxHold}. A failover normally takes less time. */
+    public static final Duration DEFAULT_MAX_HOLD = Duration.ofSeconds(1);
+}

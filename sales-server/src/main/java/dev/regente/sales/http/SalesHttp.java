@@ -88,6 +88,7 @@ public final class SalesHttp implements AutoCloseable {
     private final PasswordHasher passwords;
     private final NodeRoutes node;
     private final EventRoutes events;
+    private final CoordinatorRouter router;
     private final RequestHandler handler;
 
     /**
@@ -146,13 +147,13 @@ public final class SalesHttp implements AutoCloseable {
         PageRoutes pages = new PageRoutes(services, origins);
         passwords = new PasswordHasher(services.passwordCost());
         node = new NodeRoutes(services, metrics, health, certificate);
-        events = new EventRoutes(services, api);
+        events = new EventRoutes(services, api, settings.maxHold().dividedBy(2));
         RouteTable routes = new RouteTable();
         pages.addTo(routes);
         addNodeRoutes(routes);
-        CoordinatorRouter routing = new CoordinatorRouter(services.log(), forwarding, workers);
-        addAccountRoutes(routes, routing, new AccountRoutes(services, api, passwords), limits);
-        addSalesRoutes(routes, routing, services, api, metrics);
+        router = new CoordinatorRouter(services.log(), forwarding, workers, settings.maxHold());
+        addAccountRoutes(routes, router, new AccountRoutes(services, api, passwords), limits);
+        addSalesRoutes(routes, router, services, api, metrics);
         services.demo().ifPresent(demo -> new DemoRoutes(services.log(), demo, forwarding).addTo(routes));
         SlowClientGuard slowClients =
                 new SlowClientGuard(Runtime.getRuntime().maxMemory() / 4, scheduler, metrics::countDropped);
@@ -287,6 +288,11 @@ public final class SalesHttp implements AutoCloseable {
     /** Returns the port on which the server listens. */
     public int port() {
         return connector.getLocalPort();
+    }
+
+    /** Returns how many requests wait for a coordinator at this moment. */
+    int countHeldRequests() {
+        return router.countHeldRequests();
     }
 
     /** Records that the node has finished starting. Until then, {@code /health/ready} reports that it is not ready. */

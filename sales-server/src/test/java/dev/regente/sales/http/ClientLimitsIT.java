@@ -39,7 +39,8 @@ class ClientLimitsIT {
                 Optional.empty(),
                 new RequestLimits(Optional.empty(), Optional.empty(), Optional.empty(), newAccounts),
                 List.of(AddressRange.parse("127.0.0.0/8"), AddressRange.parse("10.9.0.0/16")),
-                false);
+                false,
+                HttpFixture.MAX_HOLD);
     }
 
     private static HttpFixture server(Path dir) {

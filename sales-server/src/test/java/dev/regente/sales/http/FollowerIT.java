@@ -2,8 +2,8 @@ package dev.regente.sales.http;
 
 import static dev.regente.sales.http.HttpFixture.ANA;
 import static dev.regente.sales.http.HttpFixture.sale;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.kit.FreePorts;
 import dev.regente.sales.domain.Command;
@@ -22,9 +22,11 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,13 +59,44 @@ class FollowerIT {
         coordinator.close();
     }
 
+    private static CompletableFuture<Answer> sendAndAwaitHold(HttpFixture node, Supplier<Answer> request) {
+        CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(request, Thread.ofPlatform()::start);
+        await("the request is held", () -> node.http.countHeldRequests() == 1 || answer.isDone());
+        assertThat(answer).isNotDone();
+        return answer;
+    }
+
+    /** The only test with the real limit. A stall can only prolong the wait. */
+    @Test
+    void requestIsRefusedAfterOneSecondWithoutCoordinator(@TempDir Path three) {
+        HttpSettings real = new HttpSettings(
+                "127.0.0.1",
+                0,
+                "127.0.0.1",
+                Optional.empty(),
+                Optional.empty(),
+                HttpFixture.UNLIMITED,
+                List.of(),
+                false,
+                HttpSettings.DEFAULT_MAX_HOLD);
+        try (HttpFixture alone = new HttpFixture(three, real)) {
+            alone.log.follow(null);
+            long start = System.nanoTime();
+
+            Answer answer = alone.get("/api/stores", ana);
+
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+            assertThat(answer.status()).isEqualTo(503);
+            assertThat(answer.reason()).isEqualTo("no-coordinator");
+            assertThat(answer.outcome()).isEqualTo("not-done");
+        }
+    }
+
     /** A request that arrives while no coordinator is known waits, and is redirected as soon as there is one. */
     @Test
     void requestWaitsForNextCoordinator() throws Exception {
         follower.log.follow(null);
-        var asked = CompletableFuture.supplyAsync(
-                () -> follower.post("/api/sales", ana, sale("held", "martins-1", "1")), Thread.ofPlatform()::start);
-        assertThatThrownBy(() -> asked.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+        var asked = sendAndAwaitHold(follower, () -> follower.post("/api/sales", ana, sale("held", "martins-1", "1")));
         follower.log.follow(coordinator.uri("/"));
         Answer answer = asked.get(5, TimeUnit.MINUTES);
         assertThat(answer.status()).isEqualTo(307);
@@ -75,10 +108,8 @@ class FollowerIT {
     @Test
     void requestDuringHandOffIsRedirected() throws Exception {
         coordinator.log.failWith(SalesLogException.leadershipMoving("handing off"));
-        var asked = CompletableFuture.supplyAsync(
-                () -> coordinator.post("/api/sales", ana, sale("moving", "martins-1", "1")),
-                Thread.ofPlatform()::start);
-        assertThatThrownBy(() -> asked.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+        var asked = sendAndAwaitHold(
+                coordinator, () -> coordinator.post("/api/sales", ana, sale("moving", "martins-1", "1")));
         coordinator.log.follow(follower.uri("/"));
         Answer answer = asked.get(5, TimeUnit.MINUTES);
         assertThat(answer.status()).isEqualTo(307);
@@ -90,9 +121,7 @@ class FollowerIT {
     @Test
     void staleReadIsNeverRedirected() throws Exception {
         coordinator.log.failWith(SalesLogException.leadershipMoving("handing off"));
-        var asked = CompletableFuture.supplyAsync(
-                () -> coordinator.get("/api/stores?stale=true", ana), Thread.ofPlatform()::start);
-        assertThatThrownBy(() -> asked.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+        var asked = sendAndAwaitHold(coordinator, () -> coordinator.get("/api/stores?stale=true", ana));
         coordinator.log.follow(follower.uri("/"));
         Answer answer = asked.get(5, TimeUnit.MINUTES);
         assertThat(answer.status()).isEqualTo(200);

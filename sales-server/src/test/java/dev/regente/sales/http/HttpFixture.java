@@ -15,6 +15,7 @@ import dev.regente.sales.http.node.RecentElectionEvents;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.LocalLog;
 import dev.regente.sales.table.ShopCurrency;
+import dev.regente.support.ClusterTimes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,6 +36,9 @@ public final class HttpFixture implements AutoCloseable {
     static final RequestLimits UNLIMITED =
             new RequestLimits(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     public static final AccountRules OPEN = new AccountRules(false, true, true);
+    /** No stall ends the wait of a request for a coordinator. */
+    static final Duration MAX_HOLD = ClusterTimes.ENDLESS.maxHold();
+
     static final String JOAO = "12345678901";
     static final String ANA = "45678901234";
     static final String LUCAS = "56789012345";
@@ -156,7 +160,7 @@ public final class HttpFixture implements AutoCloseable {
 
     /** On a free port of the loopback address. */
     static HttpSettings settings(Optional<ServerTls.Source> tls, RequestLimits limits) {
-        return new HttpSettings("127.0.0.1", 0, "127.0.0.1", tls, Optional.empty(), limits, List.of(), false);
+        return new HttpSettings("127.0.0.1", 0, "127.0.0.1", tls, Optional.empty(), limits, List.of(), false, MAX_HOLD);
     }
 
     /** Builds a client that uses HTTP/1.1. */

@@ -119,7 +119,8 @@ class HttpsIT {
                 Optional.of(ServerTls.trusting(files.certificate())),
                 HttpFixture.UNLIMITED,
                 List.of(),
-                false);
+                false,
+                HttpFixture.MAX_HOLD);
         try (HttpFixture coordinator = node("n1", files);
                 HttpFixture follower = new HttpFixture(Files.createDirectories(dir.resolve("n2")), plain)) {
             follower.log.follow(coordinator.uri("/"));

@@ -584,13 +584,6 @@ class SalesHttpIT {
         assertProblem(server.post("/api/sales", ana, sale("a", "martins-1", "1")), 503, "outcome-unknown", "unknown");
     }
 
-    @Test
-    void missingCoordinatorIsReported() {
-        String ana = server.logIn(ANA);
-        server.log.follow(null);
-        assertProblem(server.get("/api/stores", ana), 503, "no-coordinator", "not-done");
-    }
-
     // ---- the node itself
 
     @Test

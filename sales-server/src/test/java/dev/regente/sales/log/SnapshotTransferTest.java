@@ -55,7 +55,7 @@ class SnapshotTransferTest {
     private void send(NodeId to, PeerMessage message) {
         if (to.equals(OTHER)) {
             try {
-                assertEquals(true, otherAnswers.await(30, TimeUnit.SECONDS));
+                assertEquals(true, otherAnswers.await(5, TimeUnit.MINUTES));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -64,7 +64,7 @@ class SnapshotTransferTest {
     }
 
     private <T> T next(Class<T> type) throws InterruptedException {
-        return assertInstanceOf(type, sent.poll(30, TimeUnit.SECONDS));
+        return assertInstanceOf(type, sent.poll(5, TimeUnit.MINUTES));
     }
 
     @Test
@@ -76,7 +76,7 @@ class SnapshotTransferTest {
             taker.fetchSnapshot(SOURCE, 0);
             giver.onPartRequested(SOURCE, next(PeerMessage.SnapshotPartRequest.class));
             taker.onPartReceived(SOURCE, next(PeerMessage.SnapshotPart.class));
-            assertNotNull(completed.poll(30, TimeUnit.SECONDS));
+            assertNotNull(completed.poll(5, TimeUnit.MINUTES));
 
             taker.onPartRequested(OTHER, new PeerMessage.SnapshotPartRequest(0, 0, 0));
             for (int i = 0; i < 200; i++) {

@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sales.database.SalesView;
-import dev.regente.sales.log.ReplicatedLog;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -68,15 +66,16 @@ class AbsentServerIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void everyKindOfRequestSucceeds(boolean isRestarted) throws Exception {
-        try (TestCluster cluster =
-                new TestCluster(dir, 3, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--cluster=test"))) {
-            start(cluster, 3);
+        try (TestCluster cluster = new TestCluster(dir, 3)) {
+            cluster.startAll();
+            cluster.transferTo(3);
             cluster.stop(3);
             if (isRestarted) {
-                List.of(1, 2).forEach(cluster::stop);
-                start(cluster, 2);
+                cluster.stopAll();
+                cluster.start(1);
+                cluster.start(2);
             }
-            await("node 2 serves", () -> cluster.serves(2));
+            cluster.transferTo(2);
             Map<String, String> tokens =
                     Map.of("seller", logIn(cluster, TestCluster.ANA), "manager", logIn(cluster, TestCluster.LUCAS));
 
@@ -96,15 +95,6 @@ class AbsentServerIT {
                     .toIterable()
                     .filteredOn(route -> route.matches("/api/(?!demo|events|openapi).*"))
                     .containsExactlyInAnyOrderElementsOf(asked);
-        }
-    }
-
-    private static void start(TestCluster cluster, int servers) throws Exception {
-        for (int id = 1; id <= servers; id++) {
-            cluster.start(id);
-        }
-        for (int id = 1; id <= servers; id++) {
-            cluster.awaitReady(id);
         }
     }
 

@@ -20,8 +20,9 @@ class AccessOnEveryNodeIT {
     void everyNodeRefusesTheSameCallers() throws Exception {
         Map<String, List<String>> documented = Access.documented();
         try (TestCluster cluster =
-                TestCluster.start(dir, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--demo-controls"))) {
-            await("the principal serves", () -> cluster.serves(3));
+                new TestCluster(dir, 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--demo-controls"))) {
+            cluster.startAll();
+            cluster.transferTo(3);
             await(
                     "the nodes recognize what they forward to each other",
                     () -> cluster.node(3)
@@ -30,8 +31,7 @@ class AccessOnEveryNodeIT {
             assertAccess(cluster, 3, documented);
             assertAccess(cluster, 1, documented);
             cluster.stop(3);
-            cluster.awaitServingNode();
-            int coordinator = cluster.serves(2) ? 2 : 1;
+            int coordinator = cluster.awaitLeader();
             assertAccess(cluster, coordinator, documented);
             assertAccess(cluster, 3 - coordinator, documented);
         }

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.Election;
 import dev.regente.election.Members;
 import dev.regente.election.VotingState;
-import dev.regente.sales.log.ReplicatedLog;
 import dev.regente.sales.replica.ReplicaConfig;
+import dev.regente.support.ClusterTimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,9 @@ class AfterChangeIT {
 
     @BeforeEach
     void choosePorts() throws Exception {
-        cluster = new TestCluster(directory, 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of());
+        cluster = new TestCluster(directory, 3);
+        // A node that starts beside a stopped voter, or on an old disk, waits for a timeout.
+        cluster.useTimes(ClusterTimes.SHORT);
     }
 
     @AfterEach
@@ -101,10 +103,6 @@ class AfterChangeIT {
         assertThat(election.votingState().description()).contains(forWhom, " replace --force --cluster test ");
     }
 
-    private void stop(int... ids) {
-        IntStream.of(ids).forEach(cluster::stop);
-    }
-
     private void awaitSales(int count, int... ids) throws Exception {
         for (int id : ids) {
             await(
@@ -126,14 +124,14 @@ class AfterChangeIT {
         cluster.start(2, peers(1, -2));
         add(1, 2);
         awaitSales(1, 2);
-        stop(1);
+        cluster.stop(1);
         Path copy = copyData(1);
         cluster.start(1, peers(1));
         cluster.record("only-on-node-2");
         awaitSales(2, 2);
         cluster.node(1).election().members().remove(2, step -> {});
         await("node 2 knows", () -> cluster.node(2).log().status().trouble().isPresent());
-        stop(1);
+        cluster.stop(1);
         replaceData(1, copy);
         try (Election forced = cluster.startReplacement(1, peers(1), true)) {
             await("forced", () -> forced.votingState().kind() == VotingState.Kind.VOTING);
@@ -156,7 +154,7 @@ class AfterChangeIT {
         cluster.start(1, peers(1));
         cluster.record("before");
         addAbsentObserver(1, 2);
-        stop(1);
+        cluster.stop(1);
         Path copy = copyData(1);
         cluster.start(1, peers(1));
         for (int id = 2; id <= 3; id++) {
@@ -169,7 +167,7 @@ class AfterChangeIT {
                 "node 3 has its vote",
                 () -> cluster.node(3).log().status().nodes().stream()
                         .allMatch(node -> node.role().equals("voter")));
-        stop(1, 2, 3);
+        cluster.stop(1, 2, 3);
 
         replaceData(1, copy);
         cluster.start(1, peers(1));
@@ -194,16 +192,16 @@ class AfterChangeIT {
         cluster.start(2, peers(1, 2));
         cluster.record("before");
         addAbsentObserver(2, 3);
-        stop(1, 2);
+        cluster.stop(1, 2);
         Path firstBeforeGrowth = copyData(1);
         Path secondBeforeGrowth = copyData(2);
         cluster.start(1, peers(1, 2));
         cluster.start(2, peers(1, 2));
         cluster.start(3, peers(1, 2, -3));
         add(2, 3);
-        stop(1);
+        cluster.stop(1);
         cluster.record("of-the-second-and-third");
-        stop(2, 3);
+        cluster.stop(2, 3);
 
         rewindData(1, firstBeforeGrowth);
         replaceData(2, secondBeforeGrowth);
@@ -218,13 +216,8 @@ class AfterChangeIT {
 
     @Test
     void nodeThatIsRemovedRestoredAndAddedAgainVotesWithoutARestart() throws Exception {
-        for (int id = 1; id <= 3; id++) {
-            cluster.start(id);
-        }
-        for (int id = 1; id <= 3; id++) {
-            cluster.awaitReady(id);
-        }
-        stop(1);
+        cluster.startAll();
+        cluster.stop(1);
         cluster.node(3).election().members().remove(1, step -> {});
         cluster.record("of-two");
 
@@ -238,7 +231,7 @@ class AfterChangeIT {
         add(3, 1);
         await("node 1 votes", () -> cluster.node(1).election().votingState().kind() == VotingState.Kind.VOTING);
         cluster.awaitReady(1);
-        stop(3);
+        cluster.stop(3);
         cluster.record("of-the-first-and-second");
         awaitSales(2, 1, 2);
     }
@@ -249,7 +242,7 @@ class AfterChangeIT {
         cluster.start(2, peers(1, -2));
         add(1, 2);
         cluster.record("before");
-        stop(2);
+        cluster.stop(2);
 
         replaceData(2, Files.createDirectory(directory.resolve("empty")));
         try (Election replacing = cluster.startReplacement(2, peers(1, 2), false)) {
@@ -257,7 +250,7 @@ class AfterChangeIT {
         }
         startSecondAndForceIt();
         cluster.record("after-the-replacement");
-        stop(2);
+        cluster.stop(2);
 
         replaceData(2, copyData(2));
         startSecondAndForceIt();
@@ -268,7 +261,7 @@ class AfterChangeIT {
     private void startSecondAndForceIt() throws Exception {
         cluster.start(2, peers(1, 2));
         assertWaitsAmongTwo(cluster.node(2).election(), "any other node");
-        stop(2);
+        cluster.stop(2);
         try (Election forced = cluster.startReplacement(2, peers(1, 2), true)) {
             await("replaced", () -> forced.votingState().kind() == VotingState.Kind.VOTING);
         }
@@ -284,7 +277,7 @@ class AfterChangeIT {
         cluster.node(2).election().members().remove(1, step -> {});
         cluster.record("saved");
         awaitSales(1, 2);
-        stop(1, 2, 3);
+        cluster.stop(1, 2, 3);
         Path backup = directory.resolve("backup.db");
         run("backup", "--data", cluster.data(2), "--to", backup);
 
@@ -298,7 +291,7 @@ class AfterChangeIT {
         cluster.start(3, peers(1, 2, -3));
         cluster.record("of-two");
         awaitSales(2, 2, 3);
-        stop(2, 3);
+        cluster.stop(2, 3);
 
         // node 3 comes back from before the restore, and node 2 is meant to be alone
         Files.move(cluster.data(2), directory.resolve("restored2"));
@@ -328,12 +321,12 @@ class AfterChangeIT {
                         .explain()
                         .toString()
                         .contains("waiting for node 3 to start with the same"));
-        stop(3);
+        cluster.stop(3);
         cluster.start(3, peers(1, 2, 3));
         cluster.record("first");
         await("the principal coordinates", () -> cluster.serves(3));
         cluster.awaitReady(2);
-        stop(1);
+        cluster.stop(1);
         cluster.record("second");
         awaitSales(2, 2, 3);
     }

@@ -49,7 +49,7 @@ class AgingIT {
     }
 
     private void awaitAllSales(TestCluster cluster) throws Exception {
-        for (int id : cluster.nodes.keySet()) {
+        for (int id : cluster.nodes().keySet()) {
             cluster.awaitReady(id);
             await(
                     "all sales on node " + id,
@@ -64,12 +64,13 @@ class AgingIT {
         Collections.nCopies(Boolean.getBoolean("regente.long") ? 20 : 2, List.of(Step.values()))
                 .forEach(steps::addAll);
         Collections.shuffle(steps, random);
-        try (TestCluster cluster = TestCluster.start(directory, SMALL, id -> List.of())) {
+        try (TestCluster cluster = new TestCluster(directory, 3, SMALL, id -> List.of())) {
+            cluster.startAll();
             awaitAllSales(cluster);
             int files = cluster.data(3).toFile().list().length;
             for (Step step : steps) {
                 age(cluster, step, 1 + random.nextInt(3));
-                for (int id : cluster.nodes.keySet()) {
+                for (int id : cluster.nodes().keySet()) {
                     // Besides its entries, a journal has a record for each term.
                     await(
                             "a short log after " + step,
@@ -95,7 +96,7 @@ class AgingIT {
                 }
             }
             case FAILOVER -> {
-                await("the principal serves", () -> cluster.serves(3));
+                cluster.transferTo(3);
                 restart(cluster, 3, 5);
             }
             case CATCH_UP -> {
@@ -120,7 +121,7 @@ class AgingIT {
     @ParameterizedTest
     @CsvSource({"1000000, 30", "5000, 1000000"})
     void longLogIsCompactedAtTheStartOrNamesTheHeapThatItNeeds(long maxBytes, long maxEntries) throws Exception {
-        try (TestCluster old = new TestCluster(directory, 1, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+        try (TestCluster old = new TestCluster(directory, 1)) {
             old.start(1);
             record(old, 3 * THRESHOLD);
         }

@@ -7,14 +7,13 @@ import dev.regente.election.Attachment;
 import dev.regente.election.runtime.StoppedNode;
 import dev.regente.sales.database.DatabaseCopier;
 import dev.regente.sales.database.SalesDatabase;
-import dev.regente.sales.log.ReplicatedLog;
 import dev.regente.sales.replica.ReplicaLog;
+import dev.regente.support.ClusterTimes;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -112,7 +111,8 @@ class BackupRecoveryIT {
 
     @Test
     void onlyRestoredNodeNamesCauseAndRemedyWithAndWithoutACoordinator() throws Exception {
-        try (TestCluster cluster = new TestCluster(dir, 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+        try (TestCluster cluster = new TestCluster(dir, 3)) {
+            cluster.useTimes(ClusterTimes.SHORT);
             run(0, "restore", "--from", dir.resolve("backup.db"), "--data", cluster.data(3), "--id", 3);
             cluster.start(3);
             awaitRefusal(cluster);
@@ -131,7 +131,8 @@ class BackupRecoveryIT {
 
     @Test
     void twoOfThreeServeAlthoughOneWasRestartedWhileItWaited() throws Exception {
-        try (TestCluster cluster = new TestCluster(dir, 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+        try (TestCluster cluster = new TestCluster(dir, 3)) {
+            cluster.useTimes(ClusterTimes.SHORT);
             restoreAndStart(cluster, 1);
             cluster.stop(1);
             cluster.start(1);
@@ -143,13 +144,12 @@ class BackupRecoveryIT {
 
     @Test
     void nodeThatIsRestoredAgainAndReplacedCatchesUpBeforeItVotes() throws Exception {
-        try (TestCluster cluster = new TestCluster(dir, 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+        try (TestCluster cluster = new TestCluster(dir, 3)) {
+            cluster.useTimes(ClusterTimes.SHORT);
             for (int id = 1; id <= 3; id++) {
                 restoreAndStart(cluster, id);
             }
-            for (int id = 1; id <= 3; id++) {
-                cluster.awaitReady(id);
-            }
+            cluster.awaitLeader();
             cluster.record("new");
             cluster.stop(1);
             Files.move(cluster.data(1), dir.resolve("lost"));

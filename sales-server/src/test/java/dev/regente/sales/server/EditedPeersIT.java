@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.runtime.StoppedNode;
 import dev.regente.sales.log.ReplicatedLog;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,10 @@ class EditedPeersIT {
     Path directory;
 
     private TestCluster createCluster(int size, String... options) throws Exception {
-        return new TestCluster(directory, size, ReplicatedLog.Settings.DEFAULTS, id -> List.of(options));
+        TestCluster cluster = new TestCluster(directory, size, ReplicatedLog.Settings.DEFAULTS, id -> List.of(options));
+        // After an edit, the nodes wait for a timeout for those that are gone.
+        cluster.useTimes(ClusterTimes.SHORT);
+        return cluster;
     }
 
     private static String firstPeers(TestCluster cluster, int count) {
@@ -80,7 +84,7 @@ class EditedPeersIT {
             cluster.stop(1);
             cluster.stop(2);
             sell(cluster, 3);
-            cluster.nodes.keySet().forEach(cluster::stop);
+            cluster.stopAll();
             startFirst(cluster, 3);
             awaitVoters(cluster, 3);
             cluster.stop(3);
@@ -100,7 +104,7 @@ class EditedPeersIT {
                 awaitVoters(cluster, size);
                 sell(cluster, 2);
                 awaitAllSales(cluster);
-                cluster.nodes.keySet().forEach(cluster::stop);
+                cluster.stopAll();
             }
             try (StoppedNode node = new StoppedNode(directory.resolve("n1"))) {
                 node.forceAlone(node.votes().listMembers().get(0));
@@ -133,7 +137,7 @@ class EditedPeersIT {
             cluster.start(2, others);
             cluster.start(3, others);
             cluster.record("of-the-second-shop");
-            cluster.nodes.keySet().forEach(cluster::stop);
+            cluster.stopAll();
 
             startFirst(cluster, 3);
             await("node 1 gives way", () -> askReadiness(cluster, 1).contains("founded apart"));
@@ -175,8 +179,9 @@ class EditedPeersIT {
     }
 
     private void awaitAllSales(TestCluster cluster) {
-        cluster.nodes.forEach(
-                (id, node) -> await("node " + id + " has all sales", () -> countSales(node) == SAMPLES + sold.get()));
+        cluster.nodes()
+                .forEach((id, node) ->
+                        await("node " + id + " has all sales", () -> countSales(node) == SAMPLES + sold.get()));
     }
 
     private static long countSales(SalesNode node) {

@@ -26,6 +26,12 @@ class NodeSettingsTest {
         assertThat(defaults.address().orElseThrow().burst()).isGreaterThanOrEqualTo(2_000);
     }
 
+    /** The page on the API promises this time. */
+    @Test
+    void requestsAreHeldForOneSecond() {
+        assertThat(settings(LOCAL.strip()).createHttpSettings().maxHold()).hasSeconds(1);
+    }
+
     private static final String LOCAL = "--id 1 --peers 1=127.0.0.1:7101 --data d --http 127.0.0.1:8101 ";
 
     /** Everybody knows the sample manager's password, and nobody needs one to stop nodes. */

@@ -43,11 +43,7 @@ class OnlyServerIT {
     Path directory;
 
     private static TestCluster createServer(Path parent) throws Exception {
-        return new TestCluster(
-                parent.resolve("the shop"),
-                1,
-                ReplicatedLog.Settings.DEFAULTS,
-                id -> TestCluster.patient("--cluster=test"));
+        return new TestCluster(parent.resolve("the shop"), 1);
     }
 
     /** The log of {@code whole} has all entries. That of {@code restored} begins after the backup, like a compacted one. */

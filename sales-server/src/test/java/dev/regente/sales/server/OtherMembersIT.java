@@ -4,7 +4,6 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Members;
-import dev.regente.sales.log.ReplicatedLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,17 +22,13 @@ class OtherMembersIT {
 
     @Test
     void allMachinesAreReplacedAndHaveAllSales(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster =
-                new TestCluster(directory, MACHINES, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+        try (TestCluster cluster = new TestCluster(directory, MACHINES)) {
             String[] each = cluster.peers.split(",");
             String first = String.join(",", each[0], each[1], each[2]);
             for (int id = 1; id <= 3; id++) {
                 cluster.start(id, first);
             }
-            for (int id = 1; id <= 3; id++) {
-                cluster.awaitReady(id);
-            }
-            cluster.awaitServingNode();
+            cluster.awaitLeader();
             AtomicBoolean ends = new AtomicBoolean();
             CompletableFuture<Integer> seller =
                     CompletableFuture.supplyAsync(() -> sell(cluster, ends), Thread.ofPlatform()::start);

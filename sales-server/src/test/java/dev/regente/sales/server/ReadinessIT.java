@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
-import dev.regente.election.Safety;
 import dev.regente.election.VotingState;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
@@ -18,6 +17,7 @@ import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.log.ReplicatedLog;
 import dev.regente.sales.log.SalesLogException;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,23 +32,11 @@ class ReadinessIT {
         return TestCluster.ask(cluster.uri(id, "/health/ready"), "GET", null, "");
     }
 
-    /** Does what {@code regente node replace} does. */
-    private static void replaceDisk(TestCluster cluster, int id) throws Exception {
-        try (Election replacing = Election.builder("test")
-                .node(id)
-                .peers(cluster.peers)
-                .safety(Safety.TOKENS)
-                .data(cluster.data(id))
-                .build()) {
-            replacing.start().control().request(new ElectionRequest.Replace(false));
-            await("replaced", () -> !replacing.explain().toString().matches("does-not-answer.*|.*mute=.*"));
-        }
-    }
-
     @Test
     void nodeWithAnEmptyDiskIsReadyOnlyWhenAnotherMayStop(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
-            cluster.awaitServingNode();
+        try (TestCluster cluster = new TestCluster(directory, 3)) {
+            cluster.useTimes(ClusterTimes.SHORT);
+            cluster.startAll();
             cluster.record("before");
             cluster.stop(1);
             Files.move(cluster.data(1), directory.resolve("lost"));
@@ -61,7 +49,7 @@ class ReadinessIT {
             });
 
             cluster.stop(1);
-            replaceDisk(cluster, 1);
+            cluster.replaceDisk(1);
             cluster.start(1);
             cluster.awaitReady(1);
             cluster.stop(2);
@@ -71,7 +59,9 @@ class ReadinessIT {
 
     @Test
     void nodeThatAVoterIgnoresIsReadyOnlyAfterAnotherReplacement(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+        try (TestCluster cluster = new TestCluster(directory, 3)) {
+            cluster.useTimes(ClusterTimes.SHORT);
+            cluster.startAll();
             cluster.record("before");
             Path votes = cluster.data(1).resolve("election-term.record");
             await(
@@ -108,7 +98,9 @@ class ReadinessIT {
 
     @Test
     void nodeThatGetsNothingFromTheCoordinatorNamesTheLink(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+        try (TestCluster cluster = new TestCluster(directory, 3)) {
+            cluster.useTimes(ClusterTimes.SHORT);
+            cluster.startAll();
             checkBrokenLinkIsNamed(cluster);
         }
     }
@@ -139,12 +131,15 @@ class ReadinessIT {
 
     @Test
     void nodeCatchesUpWithTheSalesThatItsCloneAcknowledged(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of());
+        try (TestCluster cluster = new TestCluster(directory, 3);
                 TestCluster clones = new TestCluster(
                         Files.createDirectory(directory.resolve("clones")),
                         3,
                         ReplicatedLog.Settings.DEFAULTS,
                         id -> List.of("--bind=127.0.0.1:0"))) {
+            cluster.useTimes(ClusterTimes.SHORT);
+            clones.useTimes(ClusterTimes.SHORT);
+            cluster.startAll();
             cluster.stop(3);
             Files.createDirectory(clones.data(3));
             try (Stream<Path> files = Files.list(cluster.data(3))) {
@@ -154,17 +149,20 @@ class ReadinessIT {
             }
             cluster.start(3);
             cluster.awaitReady(3);
-            SalesNode original = cluster.nodes.remove(3);
+            SalesNode original = cluster.remove(3);
             try {
                 original.election().control().isolate(true);
                 clones.start(3, cluster.peers);
                 clones.awaitReady(3);
-                cluster.nodes.put(3, clones.nodes.remove(3));
+                cluster.add(3, clones.remove(3));
                 cluster.stop(1);
                 cluster.record("of-the-clone");
                 cluster.stop(3);
             } finally {
-                Optional.ofNullable(cluster.nodes.put(3, original)).ifPresent(SalesNode::close);
+                if (cluster.nodes().containsKey(3)) {
+                    cluster.stop(3);
+                }
+                cluster.add(3, original);
             }
 
             original.election().control().isolate(false);
@@ -175,9 +173,7 @@ class ReadinessIT {
             });
             assertThat(ready(cluster, 3).status()).isEqualTo(503);
             cluster.start(1);
-            for (int id : List.of(1, 2, 3)) {
-                cluster.awaitReady(id);
-            }
+            cluster.awaitLeader();
             cluster.stop(2);
             assertThat(cluster.record("of-the-clone"))
                     .as("it was there already")
@@ -187,9 +183,8 @@ class ReadinessIT {
 
     @Test
     void serverWithoutItsDirectoryAcknowledgesNothingAndStaysLive(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = new TestCluster(directory, 1, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
-            cluster.start(1);
-            cluster.awaitReady(1);
+        try (TestCluster cluster = new TestCluster(directory, 1)) {
+            cluster.startAll();
             cluster.record("before");
             Files.move(cluster.data(1), directory.resolve("lost"));
 

@@ -17,6 +17,7 @@ import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.log.ReplicatedLog;
 import dev.regente.sales.server.TestCluster.Answer;
+import dev.regente.support.ClusterTimes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,7 +53,8 @@ class SalesClusterIT {
 
     @BeforeAll
     static void startThree() throws Exception {
-        cluster = TestCluster.start(dir, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--demo-controls"));
+        cluster = new TestCluster(dir, 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--demo-controls"));
+        cluster.startAll();
     }
 
     @AfterAll
@@ -62,7 +65,7 @@ class SalesClusterIT {
     /** All tests share two sessions, because sessions survive a fail-over. */
     @BeforeEach
     void awaitPrincipal() throws Exception {
-        await("the principal serves", () -> cluster.serves(3));
+        cluster.transferTo(3);
         if (ana == null) {
             ana = logIn(3, ANA);
             lucas = logIn(3, LUCAS);
@@ -124,8 +127,7 @@ class SalesClusterIT {
     /** A failed first start must not leave a directory that looks like that of a replaced disk: no node would vote. */
     @Test
     void nodesStartAfterFailedFirstStart() throws Exception {
-        try (TestCluster two =
-                new TestCluster(dir.resolve("two"), 2, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+        try (TestCluster two = new TestCluster(dir.resolve("two"), 2)) {
             for (String peer : two.peers.split(",")) {
                 int id = Integer.parseInt(peer.substring(0, 1));
                 int port = Integer.parseInt(peer.substring(peer.lastIndexOf(':') + 1));
@@ -135,9 +137,7 @@ class SalesClusterIT {
                             .hasMessageContaining(Integer.toString(taken.getLocalPort()));
                 }
             }
-            two.start(1);
-            two.start(2);
-            two.awaitServingNode();
+            two.startAll();
         }
     }
 
@@ -210,7 +210,7 @@ class SalesClusterIT {
         }
         await("the next in rank serves", () -> cluster.serves(2));
         cluster.start(3);
-        awaitPrincipal();
+        await("the principal takes the leadership back by itself", () -> cluster.serves(3));
         assertThat(total(1)).isEqualTo(before + 20);
         for (int i = 0; i < 20; i++) {
             assertThat(sendWithRetry(2, "POST", "/api/sales", ana, sale("kept-" + i))
@@ -221,42 +221,6 @@ class SalesClusterIT {
     }
 
     @Test
-    void isolatedCoordinatorAcknowledgesNothing() throws Exception {
-        long before = total(1);
-        cluster.node(3).election().control().isolate(true);
-        Answer cutOff = send(3, "POST", "/api/sales", ana, sale("cut-off"));
-        assertThat(cutOff.status()).isEqualTo(503);
-        assertThat(cutOff.body().path("outcome").asText()).isIn("unknown", "not-done");
-        assertThat(send(3, "GET", "/api/stores", ana, "").status())
-                .as("nor does it answer reads")
-                .isEqualTo(503);
-        assertThat(sendWithRetry(1, "POST", "/api/sales", ana, sale("cut-off")).status())
-                .isIn(200, 201);
-        cluster.node(3).election().control().isolate(false);
-        awaitPrincipal();
-        assertThat(sendWithRetry(3, "POST", "/api/sales", ana, sale("cut-off")).status())
-                .isEqualTo(200);
-        assertThat(total(1)).isEqualTo(before + 1);
-    }
-
-    @Test
-    void pausedCoordinatorIsReplacedAndReturns() throws Exception {
-        Answer paused = send(1, "POST", "/api/demo/pause?node=3", null, "{\"seconds\": 5}");
-        assertThat(paused.status()).as("passed on to node 3").isEqualTo(202);
-        await("another serves", () -> cluster.serves(2));
-        assertThat(sendWithRetry(1, "POST", "/api/sales", ana, sale("paused")).status())
-                .isIn(200, 201);
-        awaitPrincipal();
-        assertThat(sendWithRetry(3, "POST", "/api/sales", ana, sale("paused")).status())
-                .isEqualTo(200);
-        assertThat(send(1, "POST", "/api/demo/pause?node=9", null, "{\"seconds\": 4}")
-                        .status())
-                .isEqualTo(404);
-        assertThat(send(1, "POST", "/api/demo/pause", null, "{\"seconds\": 0}").status())
-                .isEqualTo(400);
-    }
-
-    @Test
     void dataSurvivesRestartOfAllNodes() throws Exception {
         long before = total(1);
         for (int i = 0; i < 5; i++) {
@@ -264,13 +228,8 @@ class SalesClusterIT {
                             .status())
                     .isEqualTo(201);
         }
-        for (int id = 1; id <= 3; id++) {
-            cluster.stop(id);
-        }
-        for (int id = 1; id <= 3; id++) {
-            cluster.start(id);
-        }
-        cluster.awaitServingNode();
+        cluster.stopAll();
+        cluster.startAll();
         assertThat(total(1)).isEqualTo(before + 5);
         assertThat(sendWithRetry(2, "POST", "/api/sales", ana, sale("restart-4"))
                         .status())
@@ -289,6 +248,58 @@ class SalesClusterIT {
         await("it says that it cannot lead", () -> explanation(2).contains("its database is still catching up"));
         await("it could again", () -> !explanation(2).contains("its database"));
         assertThat(countSales(2)).isEqualTo(before + BATCHES * 1_000);
+    }
+
+    /** These tests wait for the end of the timeout, and run after the others. */
+    @Nested
+    class WithShortTimes {
+        @BeforeAll
+        static void restart() throws Exception {
+            cluster.stopAll();
+            cluster.useTimes(ClusterTimes.SHORT);
+            cluster.startAll();
+        }
+
+        @Test
+        void isolatedCoordinatorAcknowledgesNothing() throws Exception {
+            long before = total(1);
+            cluster.node(3).election().control().isolate(true);
+            Answer cutOff = send(3, "POST", "/api/sales", ana, sale("cut-off"));
+            assertThat(cutOff.status()).isEqualTo(503);
+            assertThat(cutOff.body().path("outcome").asText()).isIn("unknown", "not-done");
+            assertThat(send(3, "GET", "/api/stores", ana, "").status())
+                    .as("nor does it answer reads")
+                    .isEqualTo(503);
+            assertThat(sendWithRetry(1, "POST", "/api/sales", ana, sale("cut-off"))
+                            .status())
+                    .isIn(200, 201);
+            cluster.node(3).election().control().isolate(false);
+            await("the principal takes the leadership back", () -> cluster.serves(3));
+            assertThat(sendWithRetry(3, "POST", "/api/sales", ana, sale("cut-off"))
+                            .status())
+                    .isEqualTo(200);
+            assertThat(total(1)).isEqualTo(before + 1);
+        }
+
+        @Test
+        void pausedCoordinatorIsReplacedAndReturns() throws Exception {
+            Answer paused = send(1, "POST", "/api/demo/pause?node=3", null, "{\"seconds\": 8}");
+            assertThat(paused.status()).as("passed on to node 3").isEqualTo(202);
+            await("another serves", () -> cluster.serves(2));
+            assertThat(sendWithRetry(1, "POST", "/api/sales", ana, sale("paused"))
+                            .status())
+                    .isIn(200, 201);
+            await("the principal takes the leadership back", () -> cluster.serves(3));
+            assertThat(sendWithRetry(3, "POST", "/api/sales", ana, sale("paused"))
+                            .status())
+                    .isEqualTo(200);
+            assertThat(send(1, "POST", "/api/demo/pause?node=9", null, "{\"seconds\": 4}")
+                            .status())
+                    .isEqualTo(404);
+            assertThat(send(1, "POST", "/api/demo/pause", null, "{\"seconds\": 0}")
+                            .status())
+                    .isEqualTo(400);
+        }
     }
 
     private static long countSales(int node) {

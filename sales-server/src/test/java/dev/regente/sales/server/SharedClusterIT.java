@@ -9,6 +9,7 @@ import dev.regente.sales.database.SalesView;
 import dev.regente.sales.database.SharedDatabase;
 import dev.regente.sales.http.PostgresFixture;
 import dev.regente.sales.log.ReplicatedLog;
+import dev.regente.support.ClusterTimes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -47,12 +48,14 @@ class SharedClusterIT {
             PROXIES.put(
                     id, FaultProxy.to(new InetSocketAddress(InetAddress.getLoopbackAddress(), database.getPort()), id));
         }
-        cluster = TestCluster.start(
+        cluster = new TestCluster(
                 dir,
+                3,
                 ReplicatedLog.Settings.DEFAULTS,
-                id -> TestCluster.patient("--store="
+                id -> List.of("--store="
                         + url.replaceFirst(
                                 "//[^/]+/", "//127.0.0.1:" + PROXIES.get(id).port() + "/")));
+        cluster.startAll();
     }
 
     @AfterAll
@@ -66,7 +69,8 @@ class SharedClusterIT {
 
     @BeforeEach
     void awaitPrincipal() throws Exception {
-        await("the principal serves", () -> cluster.serves(3) && acceptsLogins(3));
+        cluster.transferTo(3);
+        await("the principal writes", () -> acceptsLogins(3));
     }
 
     @Test
@@ -113,7 +117,7 @@ class SharedClusterIT {
         assertThat(get(2, "/api/cluster").get("trouble").isNull()).isTrue();
 
         PROXIES.get(3).heal();
-        awaitPrincipal();
+        await("the principal takes the leadership back by itself", () -> cluster.serves(3) && acceptsLogins(3));
         assertThat(get(3, "/api/cluster").get("trouble").isNull()).isTrue();
     }
 
@@ -140,7 +144,7 @@ class SharedClusterIT {
         assertThat(get(3, "/api/cluster").get("term").asLong()).isEqualTo(term);
 
         PROXIES.values().forEach(FaultProxy::heal);
-        awaitPrincipal();
+        await("the principal writes", () -> acceptsLogins(3));
         assertThat(get(3, "/api/cluster").get("term").asLong()).isEqualTo(term);
     }
 
@@ -148,7 +152,9 @@ class SharedClusterIT {
     void nodeThatGetsNothingFromTheCoordinatorNamesTheLink(@TempDir Path directory) throws Exception {
         String own = PostgresFixture.url();
         try (TestCluster broken =
-                TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--store=" + own))) {
+                new TestCluster(directory, 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--store=" + own))) {
+            broken.useTimes(ClusterTimes.SHORT);
+            broken.startAll();
             ReadinessIT.checkBrokenLinkIsNamed(broken);
         }
     }
@@ -158,7 +164,7 @@ class SharedClusterIT {
     void newNodesGetTokenAboveThatInDatabase() throws Exception {
         String own = PostgresFixture.url();
         TestCluster first = new TestCluster(
-                dir.resolve("first"), 1, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--store=" + own));
+                dir.resolve("first"), 1, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--store=" + own));
         try (first) {
             first.start(1);
             first.record("a");
@@ -168,7 +174,7 @@ class SharedClusterIT {
             statement.execute("UPDATE regente_fencing SET token = 1000");
         }
         try (TestCluster anew = new TestCluster(
-                dir.resolve("anew"), 1, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--store=" + own))) {
+                dir.resolve("anew"), 1, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--store=" + own))) {
             anew.start(1);
             assertThat(anew.record("a")).as("the database has it").isTrue();
             assertThat(anew.node(1).log().status().token()).isGreaterThan(1000);

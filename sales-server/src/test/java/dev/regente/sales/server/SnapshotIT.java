@@ -23,7 +23,7 @@ class SnapshotIT {
     private static final int MANY = 60;
     private static final ReplicaConfig.Limits LIMITS =
             new ReplicaConfig.Limits(16, 64 * 1024, 128 * 1024, 4, 1024, 20, 8, 4096);
-    private static final ReplicatedLog.Settings SHORT =
+    private static final ReplicatedLog.Settings FEW_ENTRIES =
             new ReplicatedLog.Settings(new ReplicaConfig(ReplicaConfig.Timing.DEFAULTS, LIMITS), 1_000_000, 10);
 
     @TempDir
@@ -34,7 +34,8 @@ class SnapshotIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.start(dir, SHORT, id -> List.of());
+        cluster = new TestCluster(dir, 3, FEW_ENTRIES, id -> List.of());
+        cluster.startAll();
     }
 
     @AfterAll
@@ -44,7 +45,7 @@ class SnapshotIT {
 
     @BeforeEach
     void awaitPrincipalAndCopies() throws Exception {
-        await("the principal serves", () -> cluster.serves(3));
+        cluster.transferTo(3);
         awaitAllSales(cluster);
     }
 
@@ -86,7 +87,7 @@ class SnapshotIT {
         cluster.stop(3);
         record(MANY);
         cluster.start(3);
-        await("the principal serves", () -> cluster.serves(3));
+        cluster.transferTo(3);
         assertThat(countSales(cluster, 3)).isEqualTo(9 + recorded);
         record(5);
         awaitAllSales(cluster);
@@ -135,7 +136,7 @@ class SnapshotIT {
         assertThat(run("backup", "--data", from, "--to", backup))
                 .as("never over an old one")
                 .isEqualTo(2);
-        try (TestCluster anew = new TestCluster(dir.resolve("anew"), 3, SHORT, id -> List.of())) {
+        try (TestCluster anew = new TestCluster(dir.resolve("anew"), 3, FEW_ENTRIES, id -> List.of())) {
             for (int id = 1; id <= 3; id++) {
                 String[] restore = {
                     "restore", "--from", backup, "--data", anew.data(id).toString(), "--id", "" + id
@@ -143,9 +144,7 @@ class SnapshotIT {
                 assertThat(run(restore)).isZero();
                 assertThat(run(restore)).as("never over anything").isEqualTo(2);
             }
-            for (int id = 1; id <= 3; id++) {
-                anew.start(id);
-            }
+            anew.startAll();
             assertThat(anew.record("s-0")).as("the new ones have the old sales").isTrue();
             awaitAllSales(anew);
         }

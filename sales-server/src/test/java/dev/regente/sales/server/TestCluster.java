@@ -7,9 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
+import dev.regente.election.Leadership;
 import dev.regente.election.Preemption;
 import dev.regente.election.Safety;
 import dev.regente.election.VotingState;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.kit.FreePorts;
 import dev.regente.sales.domain.Cents;
@@ -21,6 +24,10 @@ import dev.regente.sales.domain.Sale;
 import dev.regente.sales.log.ReplicaWiring;
 import dev.regente.sales.log.ReplicatedLog;
 import dev.regente.sales.log.SalesLogException;
+import dev.regente.sales.replica.ReplicaConfig;
+import dev.regente.support.Cluster;
+import dev.regente.support.ClusterTimes;
+import dev.regente.support.NodeView;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,26 +37,21 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /**
- * Whole servers in one process, with real sockets and real disks. Starting three takes seconds: tests of a class share
- * them.
+ * A {@link Cluster} of whole sales servers, with real sockets and real disks. Starting three takes seconds: tests of a
+ * class share them.
  */
-final class TestCluster implements AutoCloseable {
+final class TestCluster extends Cluster<SalesNode> {
     static final String ANA = "45678901234";
     static final String LUCAS = "56789012345";
 
-    private static final List<String> PATIENT = List.of("--timeout=3s", "--preemption=after-stable:3100ms");
-
     /** An option for a single node, which leads at once: no pause of a busy machine then ends its leadership. */
-    static final String ALONE = "--timeout=5m";
+    static final String ALONE = "--timeout=" + ClusterTimes.ENDLESS.timeout().toSeconds() + "s";
 
     private static final LocalDate DAY = LocalDate.of(2026, 1, 1);
 
@@ -86,44 +88,40 @@ final class TestCluster implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + node(id).httpPort() + path);
     }
 
-    /** Tests may record sales while nodes come and go. */
-    final Map<Integer, SalesNode> nodes = new ConcurrentSkipListMap<>();
-
     final String peers;
     private final Path dir;
     private final IntFunction<List<String>> options;
     private final ReplicatedLog.Settings log;
 
+    /** Creates nodes with the usual settings, without starting them. */
+    TestCluster(Path dir, int size) throws Exception {
+        this(dir, size, ReplicatedLog.Settings.DEFAULTS, _ -> List.of());
+    }
+
     /** Creates nodes without starting them. These options are added to the usual ones. */
     TestCluster(Path dir, int size, ReplicatedLog.Settings log, IntFunction<List<String>> options) throws Exception {
+        super(size);
         this.dir = dir;
         this.peers = FreePorts.peers(size);
         this.log = log;
         this.options = options;
     }
 
-    /** Starts three nodes, and waits until any of them may stop. */
-    static TestCluster start(Path dir, ReplicatedLog.Settings log, IntFunction<List<String>> options) throws Exception {
-        TestCluster cluster = new TestCluster(dir, 3, log, options);
-        for (int id = 1; id <= 3; id++) {
-            cluster.start(id);
-        }
-        for (int id = 1; id <= 3; id++) {
-            cluster.awaitReady(id);
-        }
-        return cluster;
-    }
-
     Path data(int id) {
         return dir.resolve("n" + id);
     }
 
-    void start(int id) throws StartException {
-        start(id, peers);
-    }
-
     /** Starts a node with other peers in its settings. */
     void start(int id, String itsPeers) throws StartException {
+        add(id, launch(id, itsPeers));
+    }
+
+    @Override
+    protected SalesNode launch(int id) throws StartException {
+        return launch(id, peers);
+    }
+
+    private SalesNode launch(int id, String itsPeers) throws StartException {
         List<String> all = new ArrayList<>(List.of(
                 "--id=" + id,
                 "--peers=" + itsPeers,
@@ -136,16 +134,43 @@ final class TestCluster implements AutoCloseable {
         if (all.stream().noneMatch(option -> option.startsWith("--cluster="))) {
             all.add("--cluster=test");
         }
-        if (!all.containsAll(PATIENT)) {
-            all.add("--preemption=after-stable:1s");
-        }
+        all.addAll(times().toOptions());
+        all.add("--preemption=after-stable:" + times().holdDown().toMillis() + "ms");
         NodeSettings settings = NodeSettings.parse(all.toArray(String[]::new));
-        settings.log = log;
-        nodes.put(id, SalesNode.start(settings));
+        settings.log = createLogSettings();
+        settings.maxHold = times().maxHold();
+        return SalesNode.start(settings);
     }
 
-    void stop(int id) {
-        nodes.remove(id).close();
+    /** Lets the log's own limits, at which a coordinator steps down or gives up a transfer, last as long as the timeout. */
+    private ReplicatedLog.Settings createLogSettings() {
+        ReplicaConfig.Timing given = log.replica().timing();
+        long timeout = times().timeout().toNanos();
+        ReplicaConfig.Timing timing = new ReplicaConfig.Timing(
+                given.beat(),
+                given.fetch(),
+                Math.max(given.open(), timeout),
+                Math.max(given.write(), timeout),
+                Math.max(given.handOff(), timeout),
+                given.stepDown(),
+                given.silence());
+        return new ReplicatedLog.Settings(
+                new ReplicaConfig(timing, log.replica().limits()), log.compactAfterBytes(), log.compactAfterEntries());
+    }
+
+    /** A server can vote once it is ready, and leads once it serves. */
+    @Override
+    protected NodeView view(int id, SalesNode node) throws Exception {
+        Explanation state = node.election().explain();
+        Leadership known = node.election().leadership();
+        return new NodeView(
+                id,
+                known.leader().map(NodeId::number).orElse(0),
+                known.term(),
+                node.log().isServing(),
+                isReady(id),
+                peer -> state.detail("n" + peer).equals(Optional.of("connected")),
+                state);
     }
 
     /** Does what {@code regente node replace} does for a stopped node. */
@@ -161,7 +186,8 @@ final class TestCluster implements AutoCloseable {
                 .node(id)
                 .peers(itsPeers)
                 .safety(Safety.TOKENS)
-                .preemption(Preemption.afterStable(Duration.ofSeconds(1)))
+                .timeout(times().timeout())
+                .preemption(Preemption.afterStable(times().holdDown()))
                 .asksBeforeHandOff()
                 .data(data(id))
                 .protectsWritesOf(ReplicaWiring.NAME);
@@ -170,28 +196,37 @@ final class TestCluster implements AutoCloseable {
                 .start();
     }
 
-    SalesNode node(int id) {
-        return nodes.get(id);
-    }
-
     boolean serves(int id) {
-        return nodes.get(id).log().isServing();
+        return node(id).log().isServing();
     }
 
-    /** Adds the times of a cluster whose coordinator outlasts the pauses of a busy machine. */
-    static List<String> patient(String option) {
-        return Stream.concat(PATIENT.stream(), Stream.of(option)).toList();
+    /** Waits until a node counts towards a majority. */
+    void awaitReady(int id) {
+        await("node " + id + " is ready", () -> isReady(id));
     }
 
-    /** Waits until a node counts towards a majority, so that another one may stop. */
-    void awaitReady(int id) throws Exception {
-        await(
-                "node " + id + " is ready",
-                () -> ask(uri(id, "/health/ready"), "GET", null, "").status() == 200);
+    private boolean isReady(int id) throws Exception {
+        return ask(uri(id, "/health/ready"), "GET", null, "").status() == 200;
+    }
+
+    /**
+     * Makes a node the coordinator of all running nodes. For the principal, that saves the wait for its hold-down. A
+     * transfer is refused until its target has caught up.
+     */
+    void transferTo(int target) {
+        await("node " + target + " serves", () -> {
+            int leader = awaitLeader();
+            if (leader != target) {
+                node(leader).election().handOff(target).join();
+            }
+            return leader == target;
+        });
     }
 
     void awaitServingNode() throws Exception {
-        await("somebody serves", () -> nodes.keySet().stream().anyMatch(this::serves));
+        await(
+                "somebody serves",
+                () -> nodes().values().stream().anyMatch(node -> node.log().isServing()));
     }
 
     /**
@@ -213,7 +248,7 @@ final class TestCluster implements AutoCloseable {
     Decision decide(Value.Bytes payload) throws Exception {
         AtomicReference<Decision> decision = new AtomicReference<>();
         await("decided", () -> {
-            for (SalesNode node : nodes.values()) {
+            for (SalesNode node : nodes().values()) {
                 try {
                     decision.set(
                             node.log().submit(payload).toCompletableFuture().join());
@@ -225,11 +260,5 @@ final class TestCluster implements AutoCloseable {
             return false;
         });
         return decision.get();
-    }
-
-    @Override
-    public void close() {
-        nodes.values().forEach(SalesNode::close);
-        nodes.clear();
     }
 }

@@ -15,6 +15,7 @@ import dev.regente.sales.http.node.RecentElectionEvents;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.DaemonThreads;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,11 +39,6 @@ public final class EventRoutes implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(EventRoutes.class);
     private static final int MAX_LISTENERS = 64;
     private static final long TICK_MILLIS = 100;
-    /**
-     * How long a follower waits for a newly created login session to be replicated to it. The value is several times
-     * the usual replication delay.
-     */
-    private static final long SESSION_WAIT_NANOS = 500_000_000;
 
     /**
      * The number of polls between two heartbeats. A heartbeat is a comment line in the stream, which lets the server
@@ -63,6 +59,7 @@ public final class EventRoutes implements AutoCloseable {
 
     private final RouteContext services;
     private final SalesGateway api;
+    private final long sessionWaitNanos;
     private final List<EventSubscriber> listeners = new CopyOnWriteArrayList<>();
     private final Semaphore slots = new Semaphore(MAX_LISTENERS);
     private final ScheduledExecutorService thread =
@@ -70,10 +67,17 @@ public final class EventRoutes implements AutoCloseable {
     private long ticks;
     private String lastLeadership = "";
 
+    /**
+     * Starts to poll for events.
+     *
+     * @param sessionWait how long a follower waits for a newly created login session to be replicated to it; several
+     *     times the usual replication delay
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // a daemon thread, and pollForEvents logs its errors
-    public EventRoutes(RouteContext services, SalesGateway api) {
+    public EventRoutes(RouteContext services, SalesGateway api, Duration sessionWait) {
         this.services = services;
         this.api = api;
+        this.sessionWaitNanos = sessionWait.toNanos();
         thread.scheduleWithFixedDelay(
                 DaemonThreads.withFailureReporting(this::pollForEvents),
                 TICK_MILLIS,
@@ -90,7 +94,7 @@ public final class EventRoutes implements AutoCloseable {
         CompletionStage<Void> end;
         try {
             EventId from = resolveStartPosition(exchange);
-            end = awaitManagerSession(exchange, System.nanoTime() + SESSION_WAIT_NANOS)
+            end = awaitManagerSession(exchange, System.nanoTime() + sessionWaitNanos)
                     .thenCompose(manager -> openStream(exchange, manager, from));
         } catch (RuntimeException e) {
             slots.release();

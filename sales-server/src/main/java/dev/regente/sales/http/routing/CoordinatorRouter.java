@@ -8,11 +8,11 @@ import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.SalesLog;
 import dev.regente.sales.log.SalesLogException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Decides which node answers an HTTP request. The {@linkplain SalesLog coordinator} answers the requests that it
@@ -23,15 +23,10 @@ public final class CoordinatorRouter {
     /** The header with the age of the data in milliseconds. */
     public static final String AGE_HEADER = "Regente-Data-Age-Millis";
 
-    /**
-     * How long a request may wait for a coordinator before the client gets an error. A failover normally takes less
-     * time.
-     */
-    private static final long MAX_HOLD_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private final SalesLog log;
     private final RequestForwarder forwarding;
     private final HeldRequests heldRequests;
+    private final long maxHoldNanos;
 
     /**
      * A route that returns its reply for the router to send. The stage completes with null if the route has already
@@ -52,11 +47,17 @@ public final class CoordinatorRouter {
     private record Request(
             ClientExchange exchange, ReplyRoute call, boolean acceptsStale, boolean isRepeatable, long endNanos) {}
 
-    /** Creates a router. Requests that had to wait for a coordinator continue on {@code threads}. */
-    public CoordinatorRouter(SalesLog log, RequestForwarder forwarding, Executor threads) {
+    /** Creates a router. Requests wait for a coordinator for at most {@code maxHold}, and then continue on {@code threads}. */
+    public CoordinatorRouter(SalesLog log, RequestForwarder forwarding, Executor threads, Duration maxHold) {
         this.log = log;
         this.forwarding = forwarding;
         this.heldRequests = new HeldRequests(log, threads);
+        this.maxHoldNanos = maxHold.toNanos();
+    }
+
+    /** Returns how many requests wait for a coordinator at this moment. */
+    public int countHeldRequests() {
+        return heldRequests.size();
     }
 
     /** Wraps a route so that only the coordinator answers it. */
@@ -92,7 +93,7 @@ public final class CoordinatorRouter {
         return exchange -> {
             boolean acceptsStale = mayBeStale && "true".equals(exchange.queryParam("stale"));
             return routeRequest(
-                    new Request(exchange, call, acceptsStale, isRepeatable, System.nanoTime() + MAX_HOLD_NANOS));
+                    new Request(exchange, call, acceptsStale, isRepeatable, System.nanoTime() + maxHoldNanos));
         };
     }
 

@@ -50,6 +50,10 @@ final class HeldRequests {
         this.threads = threads;
     }
 
+    int size() {
+        return count.get();
+    }
+
     /** Returns whether there is room for one more request. */
     boolean hasRoom() {
         return count.get() < MAX_HELD;
