@@ -9,11 +9,11 @@ import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.server.LineServer;
 import dev.regente.examples.kit.server.PasswordChecker;
 import dev.regente.examples.kit.server.TestCluster;
+import dev.regente.support.ClusterTimes;
 import dev.regente.support.Postgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class AtmPostgresIT {
         try (TestCluster cluster = new TestCluster(
                         "atm",
                         dir,
-                        new TestCluster.Setup(url, LineServer.Limits.DEFAULT, Duration.ofSeconds(5)),
+                        new TestCluster.Setup(url, LineServer.Limits.DEFAULT, ClusterTimes.LONG),
                         3,
                         node -> new AtmService(node, Clock.systemUTC(), 100_000, passwords, AtmServerCommand.SAMPLES));
                 ClusterClient atm = cluster.createClient()) {

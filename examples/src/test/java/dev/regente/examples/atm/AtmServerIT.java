@@ -2,6 +2,7 @@ package dev.regente.examples.atm;
 
 import static dev.regente.examples.kit.Replies.OK;
 import static dev.regente.examples.kit.Replies.refused;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.examples.kit.HostPort;
@@ -270,7 +271,7 @@ class AtmServerIT {
     }
 
     @Test
-    void accountsStatementsAndPasswordsSurviveFailOver() throws IOException {
+    void accountsStatementsAndPasswordsSurviveFailOver() throws Exception {
         String number = openAccount("30,00");
         try (LineConnection atm = logIn(number)) {
             assertThat(atm.call("ABRIR", number, "Outra pessoa", "654321")).is(refused("409"));
@@ -359,11 +360,7 @@ class AtmServerIT {
             proxy.toCaller().cut();
             Future<Line> reply =
                     machine.submit(() -> atm.changePassword("654321", "TROCAR", PASSWORD, "654321", "once"));
-            long end = System.nanoTime() + Duration.ofMinutes(5).toNanos();
-            while (changes(log) == before) {
-                assertThat(System.nanoTime() - end).as("the server changes it").isNegative();
-                Thread.onSpinWait();
-            }
+            await("the server changes it", () -> changes(log) != before);
             proxy.heal();
             proxy.reset();
             assertThat(reply.get()).isEqualTo(Line.ok("Senha trocada"));

@@ -1,6 +1,7 @@
 package dev.regente.examples.clinic;
 
 import static dev.regente.examples.kit.Replies.OK;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.examples.kit.Line;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,21 +36,21 @@ class ClinicFailoverIT {
     @Test
     void bookingsAreNeitherLostNorDuplicated() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
-        try (TestCluster cluster = new TestCluster("clinic", dir, 3, node -> {
-            PasswordChecker passwords = new PasswordChecker(4, System::nanoTime);
-            BookingRules rules = new BookingRules(Clock.systemUTC(), Specialty.DEFAULTS, 5, false, false, false);
-            return new ClinicService(node, rules, passwords, Optional.of("equipe1"));
-        })) {
+        try (TestCluster cluster =
+                new TestCluster("clinic", dir, TestCluster.Setup.withShortTimes(dir.resolve("clinic.db")), 3, node -> {
+                    PasswordChecker passwords = new PasswordChecker(4, System::nanoTime);
+                    BookingRules rules =
+                            new BookingRules(Clock.systemUTC(), Specialty.DEFAULTS, 5, false, false, false);
+                    return new ClinicService(node, rules, passwords, Optional.of("equipe1"));
+                })) {
             List<Future<List<Line>>> patients = new ArrayList<>();
             for (int i = 0; i < THREADS; i++) {
                 int number = i;
                 patients.add(threads.submit(() -> book(cluster, number)));
             }
             for (int stop = 1; stop <= 2; stop++) {
-                while (requests.get() < stop * THREADS * EACH / 3
-                        && !patients.stream().allMatch(Future::isDone)) {
-                    TimeUnit.MILLISECONDS.sleep(10);
-                }
+                int due = stop * THREADS * EACH / 3;
+                await(() -> requests.get() >= due || patients.stream().allMatch(Future::isDone));
                 int coordinator = cluster.awaitActive();
                 cluster.stop(coordinator);
                 cluster.start(coordinator);

@@ -19,6 +19,7 @@ import dev.regente.examples.kit.server.Service;
 import dev.regente.examples.kit.server.SharedStore;
 import dev.regente.examples.kit.server.TestCluster;
 import dev.regente.kit.FreePorts;
+import dev.regente.support.ClusterTimes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -499,7 +500,7 @@ class ClinicServerIT {
     }
 
     @Test
-    void waitingListMovesAndAuditWorkAcrossFailOver() throws IOException {
+    void waitingListMovesAndAuditWorkAcrossFailOver() throws Exception {
         LocalDate monday = week();
         String first = cpf();
         String waiting = cpf();
@@ -612,7 +613,7 @@ class ClinicServerIT {
      * cancel a later booking.
      */
     @Test
-    void repeatedCancellationCancelsOnceAndGetsSameReply() throws IOException {
+    void repeatedCancellationCancelsOnceAndGetsSameReply() throws Exception {
         String cpf = cpf();
         LocalDate monday = week();
         try (ClusterClient clinic = cluster.createClient()) {
@@ -771,11 +772,7 @@ class ClinicServerIT {
 
     /** Waits until both writes are blocked. */
     private static void awaitTwoWrites(Path log) throws IOException {
-        long end = System.nanoTime() + Duration.ofMinutes(5).toNanos();
-        while (Files.readString(log).split("uma escrita está parada", -1).length <= 2) {
-            assertThat(System.nanoTime() - end).as("all of them wait").isNegative();
-            Thread.onSpinWait();
-        }
+        await("all of them wait", () -> Files.readString(log).split("uma escrita está parada", -1).length > 2);
     }
 
     /** On Monday at 09:10, three of the five places are in the past. */
@@ -841,11 +838,11 @@ class ClinicServerIT {
 
     /** With one of three nodes left there is no coordinator, but bookings can still be read. */
     @Test
-    void bookingsAreReadableWithoutCoordinatorAndShowAgeOfData() throws IOException {
+    void bookingsAreReadableWithoutCoordinatorAndShowAgeOfData() throws Exception {
         String cpf = cpf();
         Path own = Files.createDirectories(dir.resolve("degraded"));
         TestCluster.Setup setup = new TestCluster.Setup(
-                own.resolve("clinic.db").toString(), LineServer.Limits.DEFAULT, Duration.ofSeconds(1));
+                own.resolve("clinic.db").toString(), LineServer.Limits.DEFAULT, ClusterTimes.SHORT);
         PasswordChecker passwords = new PasswordChecker(4, System::nanoTime);
         try (TestCluster cluster = new TestCluster(
                 "clinic",
@@ -861,18 +858,13 @@ class ClinicServerIT {
             cluster.stop(2);
             HostPort last = cluster.address(1);
             try (LineConnection clinic = new LineConnection(last)) {
-                Line login = clinic.call("LOGIN", cpf, PASSWORD);
-                long end = System.nanoTime() + Duration.ofMinutes(5).toNanos();
-                while (!login.toString().contains("sem coordenador") && System.nanoTime() - end < 0) {
-                    login = clinic.call("LOGIN", cpf, PASSWORD); // it may not have noticed yet
-                }
+                await(
+                        "it has noticed",
+                        () -> clinic.call("LOGIN", cpf, PASSWORD).toString().contains("sem coordenador"));
                 Line found = clinic.call("BUSCA", cpf);
                 assertThat(found.slice(0, 8).getText(7)).isEqualTo("08:00");
                 assertThat(found.getText(8)).matches("somente leitura, sem coordenador: dados de \\d+ s atrás");
-                while (found.getText(8).contains(" 0 s ") && System.nanoTime() - end < 0) {
-                    found = clinic.call("BUSCA", cpf);
-                }
-                assertThat(found.getText(8)).as("it grows old").matches(".* de [1-9]\\d* s atrás");
+                await("it grows old", () -> clinic.call("BUSCA", cpf).getText(8).matches(".* de [1-9]\\d* s atrás"));
                 assertThat(clinic.call("LISTA").toString()).contains("sem coordenador");
                 assertThat(clinic.call("CANCEL", cpf)).is(refused("503"));
                 assertThat(clinic.call("AGEND", cpf, "Ana", SKIN, "20/12/2023", WEDNESDAY))

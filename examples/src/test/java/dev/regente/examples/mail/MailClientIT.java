@@ -126,7 +126,7 @@ class MailClientIT {
     }
 
     @Test
-    void unsentMailIsKeptWhileServerIsDownOrRecipientIsWrong() throws IOException {
+    void unsentMailIsKeptWhileServerIsDownOrRecipientIsWrong() throws Exception {
         try (TestCluster cluster = start()) {
             Script script = loginScript(cluster)
                     .type("4", "anna", "x".repeat(201), "Oi", ".", "Corpo", ".")

@@ -1,6 +1,7 @@
 package dev.regente.examples.mail;
 
 import static dev.regente.examples.kit.Replies.OK;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.examples.kit.Line;
@@ -17,7 +18,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +39,7 @@ class MailFailoverIT {
         try (TestCluster cluster = new TestCluster(
                 "mail",
                 dir,
+                TestCluster.Setup.withShortTimes(dir.resolve("mail.db")),
                 3,
                 node -> new MailService(
                         node, Clock.systemUTC(), 1_000_000, new PasswordChecker(4, System::nanoTime)))) {
@@ -55,9 +56,8 @@ class MailFailoverIT {
             }
             Future<Map<String, String>> receiver = threads.submit(() -> receive(cluster));
             for (int stop = 1; stop <= 2; stop++) {
-                while (sent.get() < stop * SENDERS * EACH / 3 && !receiver.isDone()) {
-                    TimeUnit.MILLISECONDS.sleep(10);
-                }
+                int due = stop * SENDERS * EACH / 3;
+                await(() -> sent.get() >= due || receiver.isDone());
                 int coordinator = cluster.awaitActive();
                 cluster.stop(coordinator);
                 cluster.start(coordinator);

@@ -303,7 +303,7 @@ class MailServerIT {
     }
 
     @Test
-    void mailIsRemovedOnlyAfterConfirmation() throws IOException {
+    void mailIsRemovedOnlyAfterConfirmation() throws Exception {
         String owner = registerUser();
         try (LineConnection mail = logIn(owner)) {
             assertThat(mail.call("ENVIAR", "once", owner, "s", "b")).is(OK);

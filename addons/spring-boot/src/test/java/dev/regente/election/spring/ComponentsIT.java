@@ -221,7 +221,7 @@ class ComponentsIT {
         return instances.start(
                 name,
                 List.of(Instances.Database.class, Instances.ReadyAtOnce.class, HealthForBoot3.class, Consumer.class),
-                "regente.lease=2m",
+                Instances.ENDLESS_LEASE,
                 "regente.stop-timeout=" + stopTimeout);
     }
 
@@ -306,7 +306,7 @@ class ComponentsIT {
                 "a",
                 List.of(Instances.Database.class, Instances.ReadyAtOnce.class, Consumer.class),
                 "regente.open-port=false",
-                "regente.lease=2m");
+                Instances.ENDLESS_LEASE);
         expect("start a");
         HandOffResult result =
                 context.getBean(LeadershipTransfer.class).handOff().get();
@@ -369,7 +369,7 @@ class ComponentsIT {
     void anotherNodeLeadsAfterStartThatThrows() throws Exception {
         ACTIONS.put("start a", () -> release.await(10, TimeUnit.MINUTES) && Integer.parseInt("not a number") > 0);
         var first = instances.start(
-                "a", List.of(Instances.Database.class, EligibleOnce.class, Consumer.class), "regente.lease=2m");
+                "a", List.of(Instances.Database.class, EligibleOnce.class, Consumer.class), Instances.ENDLESS_LEASE);
         await(() -> first.getBean(EligibleOnce.class).refusals.get() > 1);
         release.countDown();
         await(startConsumer("b", "5m").getBean(Consumer.class)::isRunning);
@@ -410,7 +410,7 @@ class ComponentsIT {
                         Chain.class,
                         Independent.class,
                         Job.class),
-                "regente.lease=2m");
+                Instances.ENDLESS_LEASE);
         Election election = context.getBean(Election.class);
         expect("start connection", "start cache", "start cache");
         Lead lead = election.lead().orElseThrow();

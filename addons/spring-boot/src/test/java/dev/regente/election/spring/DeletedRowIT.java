@@ -42,7 +42,7 @@ class DeletedRowIT {
             var context = instances.start(
                     "a",
                     List.of(Instances.Database.class, Instances.ReadyAtOnce.class, Billing.class),
-                    "regente.lease=10m");
+                    Instances.ENDLESS_LEASE);
             await(() -> SLOTS.size() >= 2);
             new JdbcTemplate(context.getBean(DataSource.class)).update("DELETE FROM regente_slots");
             await(() -> log.text().contains("the job's row 'orders:billing' has vanished"));
@@ -79,7 +79,7 @@ class DeletedRowIT {
                             Transactions.class,
                             FenceAutoConfiguration.class,
                             Mail.class),
-                    "regente.lease=10m");
+                    Instances.ENDLESS_LEASE);
             Election main = context.getBean(Election.class);
             Election group =
                     context.getBean(LeaderOnlyJobs.class).groupElections().get("mail");

@@ -2,6 +2,7 @@ package dev.regente.election.spring;
 
 import dev.regente.election.Election;
 import dev.regente.support.Await;
+import dev.regente.support.ClusterTimes;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,6 +22,12 @@ import org.springframework.core.env.Environment;
 
 /** Instances of one application in this JVM, which share a new database. */
 final class Instances implements AutoCloseable {
+    /** For a test that must not succeed through the end of a lease. */
+    static final String ENDLESS_LEASE = "regente.lease=" + ClusterTimes.ENDLESS.lease();
+
+    /** No stall outlasts the lease. The timeout deposes nobody then, and sets how soon a candidate reads the store again. */
+    private static final ClusterTimes TIMES = ClusterTimes.LONG.withTimeout(ClusterTimes.SHORT.timeout());
+
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
     private final List<ConfigurableApplicationContext> started = new CopyOnWriteArrayList<>();
     private final Runnable endReports = Await.reportOnFailure(this::explainAll);
@@ -61,6 +68,7 @@ final class Instances implements AutoCloseable {
                 .properties("spring.main.banner-mode=off", "spring.application.name=orders", "instance=" + name)
                 .properties("url=" + url, "regente.database=true", "regente.bind=127.0.0.1:0")
                 .properties("regente.stop-timeout=5m")
+                .properties(TIMES.toProperties().toArray(String[]::new))
                 .properties(properties)
                 .run();
         started.add(context);

@@ -129,7 +129,7 @@ class JobGroupsIT {
     @ParameterizedTest
     @MethodSource("instancesWithoutTheJob")
     void jobRunsAlthoughTheLeaderLacksIt(List<Class<?>> beans, String property) throws Exception {
-        var web = start("web", beans, property, "regente.lease=2m");
+        var web = start("web", beans, property, Instances.ENDLESS_LEASE);
         await(web.getBean(Election.class)::isLeader);
         var worker = startMail("worker");
         awaitRunOn("worker");
@@ -193,7 +193,7 @@ class JobGroupsIT {
     })
     void groupLeavesJobToLargerTokenUntilSlotIsLate(int age, boolean done, boolean outbids, @TempDir Path directory)
             throws Exception {
-        Election election = start("a", List.of(), "regente.lease=2m").getBean(Election.class);
+        Election election = start("a", List.of(), Instances.ENDLESS_LEASE).getBean(Election.class);
         await(election::isLeader);
         SlotStore store = SlotStore.inFiles(directory);
         store.replace("job", null, new Slot(Instant.now().minusSeconds(age), 50, done));
@@ -210,7 +210,7 @@ class JobGroupsIT {
     @Test
     void shutdownKeepsGroupUntilItsJobHasEnded() throws Exception {
         mayEnd = new CountDownLatch(1);
-        var context = startMail("a", "regente.lease=2m");
+        var context = startMail("a", Instances.ENDLESS_LEASE);
         await(() -> !RUNS.isEmpty());
         Election election = groups(context).get("mail");
         Thread stop = new Thread(context::stop);

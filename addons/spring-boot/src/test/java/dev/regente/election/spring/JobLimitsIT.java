@@ -44,7 +44,7 @@ class JobLimitsIT {
             var context = instances.start(
                     "a",
                     List.of(Instances.Database.class, Instances.ReadyAtOnce.class, Billing.class),
-                    "regente.lease=10m",
+                    Instances.ENDLESS_LEASE,
                     "regente.stop-timeout=100ms");
             Election election = context.getBean(Election.class);
             assertThat(election)

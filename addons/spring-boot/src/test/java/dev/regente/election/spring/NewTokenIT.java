@@ -129,7 +129,7 @@ class NewTokenIT {
         var context = instances.start(
                 "a",
                 List.of(Instances.Database.class, Instances.ReadyAtOnce.class, Feed.class, beans),
-                "regente.lease=2m",
+                Instances.ENDLESS_LEASE,
                 "regente.stop-timeout=" + stopTimeout);
         await("the component runs", () -> runningToken > 0);
         return context;

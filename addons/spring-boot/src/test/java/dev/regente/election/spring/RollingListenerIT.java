@@ -89,7 +89,7 @@ class RollingListenerIT {
                 name,
                 List.of(Instances.Database.class, Jms.class, Orders.class),
                 "regente.listeners=orders",
-                "regente.lease=2m",
+                Instances.ENDLESS_LEASE,
                 "broker=" + broker);
         assertThat(context.getBean(JmsListenerEndpointRegistry.class)
                         .getListenerContainer("everywhere")
@@ -158,7 +158,7 @@ class RollingListenerIT {
                     "a",
                     List.of(Instances.Database.class, Jms.class, RefusedOrders.class),
                     "regente.listeners=orders",
-                    "regente.lease=2m",
+                    Instances.ENDLESS_LEASE,
                     "broker=" + address);
             List<String> deliveries = leader.getBean(RefusedOrders.class).deliveries;
             long began = System.nanoTime();
@@ -210,7 +210,7 @@ class RollingListenerIT {
                     "a",
                     List.of(Instances.Database.class, StaleOrders.class),
                     "regente.listeners=orders",
-                    "regente.lease=2m",
+                    Instances.ENDLESS_LEASE,
                     "broker=" + address);
             new JmsTemplate(new ActiveMQConnectionFactory(address)).convertAndSend("orders", "1");
             await(() -> log.text().contains("has lost a message"), log::text);

@@ -59,7 +59,7 @@ class SpringExamplesIT {
                 .properties("spring.boot.enableautoconfiguration=false")
                 .web(WebApplicationType.NONE)
                 .properties("spring.application.name=orders", "spring.datasource.url=" + url)
-                .properties("regente.database=true", "regente.bind=127.0.0.1:0", "regente.lease=5m")
+                .properties("regente.database=true", "regente.bind=127.0.0.1:0", Instances.ENDLESS_LEASE)
                 .properties("regente.fence-timeout=2m")
                 .run();
     }

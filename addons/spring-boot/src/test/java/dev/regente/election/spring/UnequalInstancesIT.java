@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,10 @@ class UnequalInstancesIT {
         if (isScheduling) {
             beans.add(Scheduling.class);
         }
-        return instances.start(name, beans, properties).getBean(Election.class);
+        // The offer of the leadership is repeated at fractions of the lease.
+        String[] all = Stream.concat(Stream.of("regente.lease=3s"), Stream.of(properties))
+                .toArray(String[]::new);
+        return instances.start(name, beans, all).getBean(Election.class);
     }
 
     private static List<Instant> slotsOf(String instance) {

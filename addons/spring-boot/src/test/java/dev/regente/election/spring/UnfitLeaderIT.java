@@ -39,7 +39,7 @@ class UnfitLeaderIT {
                 "a",
                 Stream.concat(Stream.of(Instances.Database.class, Instances.ReadyAtOnce.class), Stream.of(beans))
                         .toList(),
-                "regente.lease=10m");
+                Instances.ENDLESS_LEASE);
     }
 
     @EnableScheduling

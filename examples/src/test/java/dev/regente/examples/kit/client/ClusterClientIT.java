@@ -13,6 +13,7 @@ import dev.regente.examples.kit.server.Session;
 import dev.regente.examples.kit.server.Sql;
 import dev.regente.examples.kit.server.TestCluster;
 import dev.regente.kit.FreePorts;
+import dev.regente.support.ClusterTimes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -65,14 +66,14 @@ class ClusterClientIT {
                 List.of(only), Duration.ofSeconds(60), SocketFactory.getDefault(), ClientCallbacks.NONE);
     }
 
-    private TestCluster.Setup setup(LineServer.Limits limits) {
-        return new TestCluster.Setup(dir.resolve("door.db").toString(), limits, Duration.ofSeconds(1));
+    private TestCluster.Setup setup(LineServer.Limits limits, ClusterTimes times) {
+        return new TestCluster.Setup(dir.resolve("door.db").toString(), limits, times);
     }
 
     @Test
-    void clientFindsActiveNodeAndFollowsFailOver() throws IOException {
-        try (TestCluster cluster =
-                new TestCluster("door", dir, setup(LineServer.Limits.DEFAULT), 3, node -> new LoginService())) {
+    void clientFindsActiveNodeAndFollowsFailOver() throws Exception {
+        try (TestCluster cluster = new TestCluster(
+                "door", dir, setup(LineServer.Limits.DEFAULT, ClusterTimes.LONG), 3, node -> new LoginService())) {
             int active = cluster.awaitActive();
             int other = active == 1 ? 2 : 1;
             try (ClusterClient client = client(cluster.address(other))) {
@@ -94,7 +95,8 @@ class ClusterClientIT {
     @Test
     void idleClientMustLogInAgain() throws IOException {
         LineServer.Limits shortLimits = new LineServer.Limits(100, Duration.ofMillis(500), Duration.ofSeconds(30));
-        try (TestCluster cluster = new TestCluster("door", dir, setup(shortLimits), 1, node -> new LoginService());
+        try (TestCluster cluster = new TestCluster(
+                        "door", dir, setup(shortLimits, ClusterTimes.ENDLESS), 1, node -> new LoginService());
                 ClusterClient client = client(cluster.address(1))) {
             assertThat(client.login("LOGIN", "ana")).is(OK);
             HostPort active = client.currentNode();

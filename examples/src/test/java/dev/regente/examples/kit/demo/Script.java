@@ -18,7 +18,7 @@ public final class Script extends InputStream {
     @FunctionalInterface
     public interface Step {
         /** Runs the action. */
-        void run() throws IOException;
+        void run() throws Exception;
     }
 
     private final Deque<Step> steps = new ArrayDeque<>();
@@ -61,23 +61,27 @@ public final class Script extends InputStream {
         return shown.toString(StandardCharsets.UTF_8);
     }
 
-    private boolean hasMore() throws IOException {
+    private boolean hasMore() {
         while (next == line.length && !steps.isEmpty()) {
             next = 0;
             line = new byte[0];
-            steps.remove().run();
+            try {
+                steps.remove().run();
+            } catch (Exception e) {
+                throw new AssertionError("a step of the script failed", e);
+            }
         }
         return next < line.length;
     }
 
     @Override
-    public int read() throws IOException {
+    public int read() {
         return hasMore() ? line[next++] & 0xff : -1;
     }
 
     /** Returns at most the rest of a line, because reading ahead would run the next action too early. */
     @Override
-    public int read(byte[] to, int offset, int length) throws IOException {
+    public int read(byte[] to, int offset, int length) {
         if (length == 0 || !hasMore()) {
             return length == 0 ? 0 : -1;
         }

@@ -1,9 +1,9 @@
 package dev.regente.examples.kit.server;
 
-import static dev.regente.support.Await.await;
-
 import dev.regente.election.Election;
 import dev.regente.election.ElectionStartException;
+import dev.regente.election.Leadership;
+import dev.regente.election.kernel.NodeId;
 import dev.regente.examples.kit.HostPort;
 import dev.regente.examples.kit.client.ClientCallbacks;
 import dev.regente.examples.kit.client.ClusterClient;
@@ -11,6 +11,9 @@ import dev.regente.examples.kit.client.LineConnection;
 import dev.regente.examples.kit.client.TimingOutSockets;
 import dev.regente.examples.kit.demo.WritePauser;
 import dev.regente.kit.FreePorts;
+import dev.regente.support.Cluster;
+import dev.regente.support.ClusterTimes;
+import dev.regente.support.NodeView;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -23,28 +26,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** All nodes of a server in this process, on free local ports. The constructor starts them. */
-public final class TestCluster implements AutoCloseable {
+/** A {@link Cluster} of the nodes of a server, on free local ports. The constructor starts them, and waits until one serves. */
+public final class TestCluster extends Cluster<TestCluster.Node> {
     private static final Duration START = Duration.ofSeconds(60);
 
     /**
      * The settings of a test cluster.
      *
      * @param store a file, or {@code jdbc:postgresql://...}
-     * @param lease usually long, so that a slow test does not change the coordinator
+     * @param times the servers derive all their times from the lease
      */
-    public record Setup(String store, LineServer.Limits limits, Duration lease) {
+    public record Setup(String store, LineServer.Limits limits, ClusterTimes times) {
         /** The default settings. */
         public static Setup usual(Path file) {
-            return new Setup(file.toString(), LineServer.Limits.DEFAULT, Duration.ofSeconds(5));
+            return new Setup(file.toString(), LineServer.Limits.DEFAULT, ClusterTimes.LONG);
+        }
+
+        /** For a test that needs the vote of a restarted node, which first waits for the end of a lease. */
+        public static Setup withShortTimes(Path file) {
+            return new Setup(file.toString(), LineServer.Limits.DEFAULT, ClusterTimes.SHORT);
         }
     }
 
-    private record Node(OperationLog log, SharedStore store, ClusterNode cluster, LineServer clients)
+    /** A running server. */
+    public record Node(OperationLog log, SharedStore store, ClusterNode cluster, LineServer clients)
             implements AutoCloseable {
         @Override
         public void close() {
@@ -59,9 +67,8 @@ public final class TestCluster implements AutoCloseable {
     private final Path directory;
     private final Setup setup;
     private final Function<ClusterNode, Service> services;
-    private final Map<Integer, Node> running = new ConcurrentSkipListMap<>();
     private final Map<Integer, HostPort> addresses = new TreeMap<>();
-    private String peers;
+    private final String peers;
     private final TimingOutSockets sockets = new TimingOutSockets();
 
     /** Starts nodes that share a file in a directory. One of them serves. */
@@ -73,24 +80,12 @@ public final class TestCluster implements AutoCloseable {
     /** Starts nodes with these settings. */
     public TestCluster(String service, Path directory, Setup setup, int nodes, Function<ClusterNode, Service> services)
             throws IOException {
+        super(nodes);
+        useTimes(setup.times());
         this.service = service;
         this.directory = directory;
         this.setup = setup;
         this.services = services;
-        IOException failure = null;
-        for (int attempt = 0; attempt < 5; attempt++) {
-            try {
-                startAll(nodes);
-                return;
-            } catch (IOException e) {
-                failure = e; // another program took a port that was free before
-                close();
-            }
-        }
-        throw failure;
-    }
-
-    private void startAll(int nodes) throws IOException {
         List<Integer> ports = FreePorts.find(2 * nodes);
         for (int id = 1; id <= nodes; id++) {
             addresses.put(id, new HostPort("127.0.0.1", ports.get(id - 1)));
@@ -99,16 +94,14 @@ public final class TestCluster implements AutoCloseable {
                 .map(id -> id + "=127.0.0.1:" + ports.get(nodes + id - 1))
                 .collect(Collectors.joining(","));
         for (int id : addresses.keySet()) {
-            start(id);
+            add(id, launch(id));
         }
+        awaitLeader();
         awaitActive();
-        await(
-                "all nodes can vote, so that one may stop",
-                () -> running.values().stream().allMatch(node -> node.cluster().canVote()));
     }
 
-    /** Starts a node that does not run. */
-    public void start(int id) throws IOException {
+    @Override
+    protected Node launch(int id) throws IOException {
         Path own = Files.createDirectories(directory.resolve("n" + id));
         PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         OperationLog log = new OperationLog("n" + id, silent, own.resolve(service + ".log"));
@@ -116,20 +109,29 @@ public final class TestCluster implements AutoCloseable {
         try {
             SharedStore shared = new SharedStore(setup.store(), service);
             ClusterNode node = new ClusterNode(
-                    Election.builder(service).peers(peers).data(own), setup.lease(), id, addresses, shared, log);
-            running.put(id, new Node(log, shared, node, clients));
+                    Election.builder(service).peers(peers).data(own), times().lease(), id, addresses, shared, log);
             Service served = services.apply(node);
             node.start(served);
             clients.start(served::newSession, new WritePauser(node)::answer);
+            return new Node(log, shared, node, clients);
         } catch (ElectionStartException | SQLException e) {
             clients.close();
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    /** Stops a node. */
-    public void stop(int id) {
-        running.remove(id).close();
+    /** A server does not show its connections. A new node gets its vote only once it has reached all others. */
+    @Override
+    protected NodeView view(int id, Node node) {
+        Leadership known = node.cluster().leadership();
+        return new NodeView(
+                id,
+                known.leader().map(NodeId::number).orElse(0),
+                known.term(),
+                known.self(),
+                node.cluster().canVote(),
+                _ -> true,
+                known);
     }
 
     /** The address of a node. */
@@ -167,11 +169,5 @@ public final class TestCluster implements AutoCloseable {
     /** Ends all connections of these clients, as after an idle time-out. */
     public void timeOutConnections() {
         sockets.endAll();
-    }
-
-    @Override
-    public void close() {
-        running.values().forEach(Node::close);
-        running.clear();
     }
 }
