@@ -5,11 +5,9 @@ import static dev.regente.support.Await.await;
 import dev.regente.election.Algorithm;
 import dev.regente.election.Election;
 import dev.regente.election.Role;
+import dev.regente.support.ClusterTimes;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,12 +22,12 @@ class OnlyCandidateIT {
     @TempDir
     Path directory;
 
-    private final List<Election> nodes = new ArrayList<>();
+    private ProxiedCluster cluster;
     private FaultyNetwork network;
 
     @AfterEach
     void stop() {
-        nodes.forEach(Election::close);
+        cluster.close();
         network.close();
     }
 
@@ -37,32 +35,21 @@ class OnlyCandidateIT {
     @EnumSource(Algorithm.class)
     void leadsAgainAsSoonAsItsLinksAreBack(Algorithm algorithm) throws Exception {
         network = FaultyNetwork.of(CANDIDATE, 7);
-        for (int id = 1; id <= CANDIDATE; id++) {
-            nodes.add(Election.builder("witnessed")
-                    .node(id)
-                    .peers(network.peers(id))
-                    .role(id == CANDIDATE ? Role.VOTER : Role.WITNESS)
-                    .algorithm(algorithm)
-                    .timeout(TIMEOUT)
-                    .lease(Duration.ofSeconds(2))
-                    .data(directory.resolve("n" + id))
-                    .withoutWarmUp()
-                    .build()
-                    .start());
-        }
-        Election candidate = nodes.get(CANDIDATE - 1);
-        Supplier<?> states = () -> nodes.stream().map(Election::explain).toList();
-        await(
-                () -> candidate.isLeader()
-                        && nodes.stream().allMatch(node -> node.whyMute().isEmpty()),
-                states);
+        cluster = new ProxiedCluster(
+                network,
+                CANDIDATE,
+                (id, node) -> node.role(id == CANDIDATE ? Role.VOTER : Role.WITNESS)
+                        .algorithm(algorithm)
+                        .data(directory.resolve("n" + id)));
+        cluster.useTimes(ClusterTimes.SHORT.withTimeout(TIMEOUT).withLease(Duration.ofSeconds(2)));
+        Election candidate = cluster.node(cluster.startAll());
 
         network.link(CANDIDATE, 1).blackHole();
         network.link(CANDIDATE, 2).blackHole();
         // Its lease has run out, and it waits for the answers to a pre-vote that was lost.
-        await(() -> candidate.explain().toString().matches(".*phase=(CHECKING|LAP).*"), states);
+        await(() -> candidate.explain().toString().matches(".*phase=(CHECKING|LAP).*"));
         network.heal();
 
-        await(candidate::isLeader, states);
+        await(candidate::isLeader);
     }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Elections in this process over real sockets and disks. Applies the faults of a simulated schedule to them, and checks
@@ -98,7 +99,7 @@ final class SocketCluster implements AutoCloseable {
                 if (System.nanoTime() - start > TIMEOUT.toNanos()) {
                     throw e;
                 }
-                Thread.onSpinWait();
+                LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
             }
         }
     }
