@@ -5,6 +5,7 @@ import static dev.regente.election.AwaitElection.awaitState;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.support.ClusterTimes;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.sql.SQLException;
@@ -88,15 +89,17 @@ public abstract class ElectionContract {
     /** Without connections between the candidates the database alone decides. */
     @Test
     void isolatedCandidatesHaveOneLeader() throws Exception {
-        Election first = start(builder().lease(Duration.ofSeconds(2)));
+        Election first = start(builder().lease(ClusterTimes.LONG.lease()));
         awaitState(first, Election::isLeader);
-        Election second = start(builder().lease(Duration.ofSeconds(2)));
+        Election second = start(builder().lease(ClusterTimes.LONG.lease()));
         awaitExplanation(second, "n1=connected");
         first.control().isolate(true);
         second.control().isolate(true);
         awaitExplanation(second, "only the database shows a failed leader");
         long token = first.lead().orElseThrow().token();
-        Thread.sleep(6_000);
+        String version = "SELECT row_version FROM regente_elections WHERE cluster_name = 'orders'";
+        int before = database.count(version);
+        await("five renewals, which take longer than a lease", () -> database.count(version) >= before + 5);
         assertThat(first.lead().orElseThrow().token()).isEqualTo(token);
         assertThat(second.isLeader()).isFalse();
 
@@ -125,7 +128,7 @@ public abstract class ElectionContract {
     /** A change is made, and the connection breaks before its answer: the next read shows that it was made. */
     @Test
     void lostAnswersEndNoLead() throws Exception {
-        Election only = start(builder());
+        Election only = start(builder().lease(ClusterTimes.LONG.lease()));
         awaitState(only, Election::isLeader);
         long token = only.lead().orElseThrow().token();
         database.begin(TestDatabase.Trouble.ANSWERS_LOST);
