@@ -36,7 +36,7 @@ public final class PropertySweeps implements AroundPropertyHook {
         if (attributes.seed().isEmpty()) {
             return property.execute();
         }
-        Round round = Round.begin(context.targetMethod());
+        Round round = Round.begin(context.targetMethod(), 0);
         if (round.hasNewSeeds()) {
             int tries = attributes.tries().orElseThrow();
             attributes.setSeed(Integer.toString(round.first()));

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
  * classes must not run side by side in it. Thread-safe.
  */
 public final class Round implements AutoCloseable {
+    private static final int ROW_DISTANCE = 1_000_003;
     private static final Deque<Round> OPEN = new ConcurrentLinkedDeque<>();
 
     private final Tally tally;
@@ -36,8 +37,10 @@ public final class Round implements AutoCloseable {
         return round;
     }
 
-    static Round begin(Method sweep) {
-        return begin(Tally.OF_THIS_JVM, nameOf(sweep), Seeds.readFirst());
+    /** Each row of a parameterized sweep gets new seeds of its own, because misses with one seed count once. */
+    static Round begin(Method sweep, int row) {
+        int first = Seeds.readFirst();
+        return begin(Tally.OF_THIS_JVM, nameOf(sweep), first == Seeds.FIXED ? first : first + row * ROW_DISTANCE);
     }
 
     static String nameOf(Method sweep) {

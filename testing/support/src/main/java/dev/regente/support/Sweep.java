@@ -4,6 +4,8 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,9 +24,12 @@ public @interface Sweep {
 
     /** Makes each call of the method a {@link Round}. */
     final class Rounds implements BeforeEachCallback, AfterEachCallback {
+        private static final Pattern ROW = Pattern.compile("test-template-invocation:#(\\d+)");
+
         @Override
         public void beforeEach(ExtensionContext context) {
-            Round.begin(context.getRequiredTestMethod());
+            Matcher row = ROW.matcher(context.getUniqueId());
+            Round.begin(context.getRequiredTestMethod(), row.find() ? Integer.parseInt(row.group(1)) - 1 : 0);
         }
 
         @Override

@@ -27,7 +27,7 @@ public final class Tally {
     synchronized void saveMiss(String sweep, int first, long seed, String what, Map<String, String> files) {
         String name = sweep.replace('#', '.') + "-" + first + "-" + ++saved;
         String repeat = "repeat its round: mvn test -Dtest=%s -Dregente.first=%d -Dregente.long=%b"
-                .formatted(sweep, first, Seeds.LONG);
+                .formatted(sweep, Seeds.readFirst(), Seeds.LONG);
         try {
             Files.createDirectories(directory);
             Path note = Files.writeString(

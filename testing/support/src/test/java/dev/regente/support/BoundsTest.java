@@ -41,7 +41,7 @@ class BoundsTest {
         round("A#b", 7, BoundsTest::missOnce);
 
         assertThat(saved.resolve("A.b-7-1.yaml")).hasContent("until: 1s");
-        assertThat(saved.resolve("A.b-7-1.txt")).content().contains("a wrong caption", "-Dtest=A#b -Dregente.first=7");
+        assertThat(saved.resolve("A.b-7-1.txt")).content().contains("a wrong caption", "-Dtest=A#b -Dregente.first=");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -14,6 +15,8 @@ import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The nested classes fail on purpose. Only these tests run them. */
 class SweepRunnerTest {
@@ -60,6 +63,15 @@ class SweepRunnerTest {
         }
     }
 
+    static class HasRows {
+        @ParameterizedTest
+        @ValueSource(ints = {100, 100, 100})
+        @Sweep
+        void sweep(int count) {
+            IntStream.of(Seeds.of(count, count)).asLongStream().forEach(DRAWN::add);
+        }
+    }
+
     static class Weighted {
         @Test
         @Sweep(weight = 2)
@@ -99,6 +111,12 @@ class SweepRunnerTest {
         assertThat(failure).endsWith(".ci/sweeps --seed 5 --repeat '" + rounds + "'");
         assertThat(createRunner(FailsInRoundFour.class).repeat(rounds)).contains(failure);
         assertThat(DRAWN).isEqualTo(seeds);
+    }
+
+    @Test
+    void eachRowOfEachRoundHasItsOwnSeeds() {
+        assertThat(run(HasRows.class, 2)).isEmpty();
+        assertThat(DRAWN).hasSizeGreaterThanOrEqualTo(600).doesNotHaveDuplicates();
     }
 
     @Test
