@@ -40,6 +40,10 @@ class NeverMisleadsIT extends PlaygroundFixture {
         if (!Boolean.getBoolean("regente.long")) {
             Collections.shuffle(names, seeds);
             names = names.subList(0, 10);
+            // its messages circle without a pause: 50,000 events, which take seconds to compute
+            browser.executeScript(
+                    "const all = playground.page.dialogs.bundled, name = 'an-orphan-token-circles-for-ever';"
+                            + "all[name] = all[name].replace('latency: 1ms', 'latency: 20ms')");
         }
         SoftAssertions all = new SoftAssertions();
         for (String name : names) {

@@ -23,8 +23,11 @@ class SharedViewsIT extends PlaygroundFixture {
     private static final List<Keys> STEPS =
             List.of(Keys.SPACE, Keys.ARROW_RIGHT, Keys.ARROW_LEFT, Keys.PAGE_DOWN, Keys.PAGE_UP, Keys.HOME, Keys.END);
 
-    /** The last two open a file, for which the page that the link has loaded starts over. */
+    /** The last two open a file, for which a playground that is loaded already starts over. */
     private static final List<String> WAYS = List.of("page", "link", "text", "run");
+
+    /** Without {@code regente.long}, the runs take turns with two of the four ways. */
+    private int runsShared;
 
     private final Random random = new Random(Long.getLong("regente.seed", 1));
 
@@ -96,21 +99,22 @@ class SharedViewsIT extends PlaygroundFixture {
         browser.click("[data-do=share]");
         assertThat(list("[...document.querySelectorAll('[data-keep]')].map(each => each.dataset.keep).sort()"))
                 .isEqualTo(WAYS.stream().sorted().toList());
-        Map<String, String> shared = new HashMap<>();
-        WAYS.forEach(way -> shared.put(way, share("[data-keep=" + way + "]")));
-        Path page = Files.writeString(folder.resolve("shared.html"), shared.get("page"));
-        Path text = Files.writeString(folder.resolve("shared.txt"), shared.get("text"));
-        Path run = Files.writeString(folder.resolve("shared.run"), shared.get("run"));
+        List<String> ways = ROUNDS > 1 ? WAYS : runsShared++ % 2 == 0 ? WAYS.subList(0, 2) : WAYS.subList(2, 4);
+        Map<String, Path> files = new HashMap<>();
+        String link = share("[data-keep=link]");
+        for (String way : ways) {
+            Path file = folder.resolve(way + (way.equals("page") ? ".html" : ".txt"));
+            files.put(way, Files.writeString(file, share("[data-keep=" + way + "]")));
+        }
         browser.inNewTab(() -> {
-            for (String way : WAYS) {
+            for (String way : ways) {
                 switch (way) {
-                    case "page" -> receive(page.toUri().toString());
-                    case "link" -> receive(shared.get(way));
-                    case "text" -> receive(text);
-                    default -> {
-                        receive(run);
-                        showAt(time.toString()); // a recording begins at its start
-                    }
+                    case "page" -> receive(files.get(way).toUri().toString());
+                    case "link" -> receive(link);
+                    default -> receive(files.get(way));
+                }
+                if (way.equals("run")) {
+                    showAt(time.toString()); // a recording begins at its start
                 }
                 assertThat(viewOfFreePlay()).as("%s of %s", way, settings).isEqualTo(sent);
             }
@@ -144,6 +148,7 @@ class SharedViewsIT extends PlaygroundFixture {
     }
 
     private void receive(Path file) {
+        browser.reduceMotion(true);
         openPlayground();
         load("/shown.js");
         openFile(file);
