@@ -3,11 +3,16 @@ package dev.regente.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.lang.module.ModuleFinder;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,10 +98,19 @@ class ModulePathIT {
         return String.join(File.pathSeparator, jars.stream().map(Path::toString).toList());
     }
 
-    private String run(String tool, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", tool).toString()));
-        command.add((tool.equals("java") ? "" : "-J") + "-XX:TieredStopAtLevel=1");
+    private void compile(Path... sources) throws Exception {
+        List<String> arguments = new ArrayList<>(List.of("-p", path(jars()), "-d", directory + "/out"));
+        Stream.of(sources).map(Path::toString).forEach(arguments::add);
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        int status =
+                ToolProvider.findFirst("javac").orElseThrow().run(writer, writer, arguments.toArray(String[]::new));
+        assertThat(status).as("%s", output).isZero();
+    }
+
+    private String runJava(String... arguments) throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        List<String> command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         command.addAll(List.of(arguments));
         Path output = directory.resolve("output");
         new ProcessBuilder(command)
@@ -119,22 +133,26 @@ class ModulePathIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("uses")
     void jarWorksAsAModule(String module, String requires, String code) throws Exception {
-        Files.writeString(directory.resolve("kubeconfig"), """
-                clusters: [{ name: c, cluster: { server: "https://127.0.0.1:1" } }]
-                contexts: [{ name: x, context: { cluster: c } }]
-                current-context: x
-                """);
         String library = module.equals("dev.regente.election") ? "" : "requires dev.regente.election;";
-        Files.writeString(
-                directory.resolve("module-info.java"),
-                "open module app { requires %s; %s %s }".formatted(module, library, requires));
-        Files.writeString(directory.resolve("Main.java"), PROGRAM.formatted(code));
+        compile(
+                Files.writeString(
+                        directory.resolve("module-info.java"),
+                        "open module app { requires %s; %s %s }".formatted(module, library, requires)),
+                Files.writeString(directory.resolve("Main.java"), PROGRAM.formatted(code)));
         String modules = path(jars()) + File.pathSeparator + "out";
-        assertThat(run("javac", "-p", path(jars()), "-d", "out", "module-info.java", "Main.java"))
-                .doesNotContain("error");
         String roots = module.matches("dev.regente.(kit|sim.*)") ? "ALL-MODULE-PATH" : "app";
-        assertThat(run("java", "-p", modules, "--add-modules", roots, "-m", "app/app.Main"))
-                .contains("it ran");
+        // It does not listen, so it refuses each connection, and no other test can take its port.
+        try (Socket apiServer = new Socket()) {
+            apiServer.bind(new InetSocketAddress("127.0.0.1", 0));
+            Files.writeString(directory.resolve("kubeconfig"), """
+                    clusters: [{ name: c, cluster: { server: "https://127.0.0.1:%d" } }]
+                    contexts: [{ name: x, context: { cluster: c } }]
+                    current-context: x
+                    """.formatted(apiServer.getLocalPort()));
+
+            assertThat(runJava("-p", modules, "--add-modules", roots, "-m", "app/app.Main"))
+                    .contains("it ran");
+        }
     }
 
     /** Surefire splits the paths like this in a modular project. */
@@ -146,15 +164,8 @@ class ModulePathIT {
         List<Path> library = jars().stream()
                 .filter(jar -> jar.getFileName().toString().matches("election-lib.*|slf4j.*"))
                 .toList();
-        assertThat(run(
-                        "java",
-                        "-p",
-                        path(library),
-                        "--add-modules",
-                        "ALL-MODULE-PATH",
-                        "-cp",
-                        path(jars()),
-                        "app/Main.java"))
+        assertThat(runJava(
+                        "-p", path(library), "--add-modules", "ALL-MODULE-PATH", "-cp", path(jars()), "app/Main.java"))
                 .contains("1=127.0.0.1:", "it ran");
     }
 }
