@@ -1,5 +1,6 @@
 // Lets the next visitor have the loaded playground. The document and the page's objects are made anew. Only the compiled scripts
 // and the simulator's worker stay, which take most of the time of loading; the worker forgets its run when another is opened.
+/* global Engine, Playground, Sharing, playground */
 window.visits ??= (() => {
   const sharing = {...Sharing}, {call} = playground.page.run.engine, globals = new Set([...Object.keys(window), "visits", "axe"]);
 
