@@ -40,7 +40,7 @@ public final class SweptRuns {
             return judge(system, outcome) ? Optional.of(outcome) : Optional.empty();
         } catch (AssertionError failure) {
             try {
-                strict.apply(system, scenario);
+                var _ = strict.apply(system, scenario);
             } catch (AssertionError explained) {
                 failure.initCause(explained);
             }
