@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.module.ModuleFinder;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -143,7 +144,7 @@ class ModulePathIT {
         String roots = module.matches("dev.regente.(kit|sim.*)") ? "ALL-MODULE-PATH" : "app";
         // It does not listen, so it refuses each connection, and no other test can take its port.
         try (Socket apiServer = new Socket()) {
-            apiServer.bind(new InetSocketAddress("127.0.0.1", 0));
+            apiServer.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
             Files.writeString(directory.resolve("kubeconfig"), """
                     clusters: [{ name: c, cluster: { server: "https://127.0.0.1:%d" } }]
                     contexts: [{ name: x, context: { cluster: c } }]
