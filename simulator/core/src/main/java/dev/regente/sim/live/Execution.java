@@ -22,6 +22,8 @@ final class Execution {
     private final long untilNanos;
     private final long maxEvents;
     private long skipped;
+    /** Whether a step that found no further event has moved the clock. No {@link Position} describes that state. */
+    private boolean isPastLastEvent;
 
     /** A position in a run, given by the number of events so far and the moves that the user has made up to there. */
     record Position(long events, List<Move> moves) {}
@@ -47,7 +49,10 @@ final class Execution {
     }
 
     boolean step() {
-        return simulation.events() < maxEvents && simulation.step(untilNanos);
+        long before = simulation.now();
+        boolean hasHandled = simulation.events() < maxEvents && simulation.step(untilNanos);
+        isPastLastEvent |= !hasHandled && simulation.now() != before;
+        return hasHandled;
     }
 
     /**
@@ -57,7 +62,8 @@ final class Execution {
     boolean canReach(Position point) {
         int made = moves.size();
         List<Move> others = point.moves();
-        return simulation.events() <= point.events()
+        return !isPastLastEvent
+                && simulation.events() <= point.events()
                 && made <= others.size()
                 && moves.equals(others.subList(0, made))
                 && (made == others.size()

@@ -76,6 +76,25 @@ class SkippedTraceTest {
         assertThat(run.simulation()).isSameAs(before);
     }
 
+    /** Without heartbeats, the last event comes long before the end of the run. The clients' turns are no events. */
+    @Test
+    void changeAfterTheLastEventHappensAtItsMomentAndIsRecorded() {
+        String yaml = """
+                until: 20s
+                cluster: { algorithm: bully, safety: classic, nodes: 5, heartbeat: off, down: [5], starters: all }
+                workload: { app: register, clients: 4, rate: 100/s }
+                """;
+        long moment = 4_801_000_000L;
+        InteractiveRun run = new InteractiveRun(ScenarioYaml.read("quiet", yaml), List.of(), 0, true, 0);
+        run.advanceByEvents(10_000);
+        long events = run.simulation().events();
+
+        run.rewindToMoment(events - 1, moment, events);
+
+        assertThat(run.simulation().now()).isEqualTo(moment);
+        assertThat(run.moves()).containsExactly(new Move(events, Move.Action.WAIT, moment, 0));
+    }
+
     @Test
     void openedRunSkipsOnlyEventsThatHaveHappenedAndAnotherWindowGetsThemAll() throws JsonProcessingException {
         ObjectMapper json = new ObjectMapper();
