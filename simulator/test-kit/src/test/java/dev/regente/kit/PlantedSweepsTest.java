@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -112,6 +113,18 @@ class PlantedSweepsTest {
                         .isEmpty());
 
         assertThat(listSaved(".yaml").getFirst()).content().contains("crash");
+    }
+
+    /** {@link Excuses} judges what it has seen last. */
+    @Test
+    void checkersSeeTheContinuedRunLast() {
+        AtomicLong lastNanos = new AtomicLong();
+        SystemUnderTest system = new CheckedElection(
+                Set.of(), () -> List.of(new Alarm("terms-bounded", 5), (_, world) -> lastNanos.set(world.now())));
+
+        sweep(NEW, () -> check(system, FAILOVER));
+
+        assertThat(lastNanos).hasValueGreaterThan(FAILOVER.untilNanos());
     }
 
     @Test

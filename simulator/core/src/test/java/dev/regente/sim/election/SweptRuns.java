@@ -135,15 +135,17 @@ public final class SweptRuns {
         Scenario scenario = outcome.scenario();
         ScenarioRun run = new ScenarioRun(system, scenario);
         String yaml = ScenarioYaml.write(scenario);
-        Optional<String> problem =
-                mayBeMiss(outcome.violations()) ? Recovery.findProblem(run, scenario) : Optional.of(what);
+        if (!mayBeMiss(outcome.violations())) {
+            throw new AssertionError(what + "\n" + yaml);
+        }
+        // The recording ends at the miss. The continued run comes last, because the caller's checkers judge the last
+        // one.
+        String recording = RunFile.of(run, run.run()).toText();
+        Optional<String> problem = Recovery.findProblem(run, scenario);
         if (problem.isPresent()) {
             throw new AssertionError(describe(what, problem.get()) + "\n" + yaml);
         }
-        Bounds.miss(
-                scenario.seed(),
-                what,
-                Map.of("yaml", yaml, "run", RunFile.of(run, run.run()).toText()));
+        Bounds.miss(scenario.seed(), what, Map.of("yaml", yaml, "run", recording));
     }
 
     private static String describe(String first, String worst) {
