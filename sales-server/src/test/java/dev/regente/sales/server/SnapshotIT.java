@@ -87,7 +87,7 @@ class SnapshotIT {
         cluster.stop(3);
         record(MANY);
         cluster.start(3);
-        cluster.transferTo(3);
+        await("the principal takes the leadership back by itself", () -> cluster.serves(3));
         assertThat(countSales(cluster, 3)).isEqualTo(9 + recorded);
         record(5);
         awaitAllSales(cluster);
