@@ -77,7 +77,8 @@ class ElectionLogIT {
         String peers = LoopbackPorts.peers(3);
 
         Election three = start(3, peers);
-        assertThat(three.explain().toSentence()).startsWith("No leader: 1 of 3 voters is reachable, and 2 are needed.");
+        String alone = "No leader: 1 of 3 voters is reachable, and 2 are needed.";
+        await(() -> three.explain().toSentence().startsWith(alone), three::explain);
         await(() -> loggedLines().toString().contains("It is waiting for nodes 1 and 2 to start"), this::loggedLines);
         Election one = start(1, peers);
         await(() -> three.explain().toSentence().contains("It is waiting for node 2 to start"), three::explain);

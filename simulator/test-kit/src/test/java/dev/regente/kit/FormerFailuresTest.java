@@ -107,9 +107,16 @@ class FormerFailuresTest {
     /** The shrinker tries scenarios with fewer nodes, which the election refuses if they still name the others. */
     @Test
     void failureShrinks() {
-        assertThatThrownBy(() -> draw(700013900).check(new CheckedElection(Set.of(Rule.ABOVE_TERMS_OF_OTHER_LISTS))))
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("tokens-only-grow")
-                .hasMessageContaining("replay the shrunk one");
+        // On a busy machine, the failures that earlier tests have provoked use up the default time.
+        System.setProperty("regente.shrink", "5m");
+        try {
+            CheckedElection withoutRule = new CheckedElection(Set.of(Rule.ABOVE_TERMS_OF_OTHER_LISTS));
+            assertThatThrownBy(() -> draw(700013900).check(withoutRule))
+                    .isInstanceOf(AssertionError.class)
+                    .hasMessageContaining("tokens-only-grow")
+                    .hasMessageContaining("replay the shrunk one");
+        } finally {
+            System.clearProperty("regente.shrink");
+        }
     }
 }
