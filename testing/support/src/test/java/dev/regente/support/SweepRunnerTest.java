@@ -2,17 +2,15 @@ package dev.regente.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.support.FailingProperties.ExcusesAll;
+import dev.regente.support.FailingProperties.LacksCoverage;
+import dev.regente.support.FailingProperties.LacksCoverageAndIsFalse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import net.jqwik.api.EdgeCasesMode;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.statistics.Statistics;
-import net.jqwik.api.statistics.StatisticsReport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The nested classes fail on purpose. Only these tests run them. */
 class SweepRunnerTest {
-    private static final List<Long> DRAWN = new CopyOnWriteArrayList<>();
+    static final List<Long> DRAWN = new CopyOnWriteArrayList<>();
 
     static class FailsInRoundFour {
         @Test
@@ -33,33 +31,6 @@ class SweepRunnerTest {
         @Test
         void noSweep() {
             throw new IllegalStateException("this method draws no seeds");
-        }
-    }
-
-    @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
-    static class LacksCoverage {
-        @Property(tries = 1, seed = "1", edgeCases = EdgeCasesMode.NONE)
-        void property(@ForAll long number) {
-            DRAWN.add(number);
-            Statistics.collect(false);
-            Statistics.coverage(tries -> tries.check(true).count(count -> count > 0));
-        }
-    }
-
-    @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
-    static class LacksCoverageAndIsFalse {
-        @Property(tries = 1, seed = "1")
-        void property(@ForAll boolean any) {
-            Statistics.collect(false);
-            Statistics.coverage(tries -> tries.check(true).count(count -> count > 0));
-            throw new AssertionError("falsified");
-        }
-    }
-
-    static class ExcusesAll {
-        @Property(tries = 50, seed = "1")
-        void property(@ForAll long any) {
-            Bounds.limitShare("excused", 3, 1, 1);
         }
     }
 
