@@ -31,7 +31,7 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- for .ci/sweeps -->
+      <!-- for SweepRunner and ProcessorTimes -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <optional>true</optional>
