@@ -9,11 +9,16 @@ permissions:
   contents: read
 
 jobs:
-  # with the linters and all programs: no test may be skipped for lack of one
-  complete:
+  # The gate and each group of .ci/full, side by side. They install all programs: no test may be skipped for lack of one.
+  tiers:
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [run, full pages, full packaging, full platforms, full labs, full tools]
+    name: .ci/${{ matrix.command }}
     # The sudo of Ubuntu 26.04 ignores --preserve-env.
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
         with:
@@ -30,8 +35,8 @@ jobs:
         with:
           node-version: '26'
       - uses: mamba-org/setup-micromamba@v2
-      - name: Run all checks as root, which the tests of the operations pages need for their namespaces
-        run: sudo --preserve-env env "PATH=$PATH" .ci/run
+      - name: Run the checks as root, which the tests of the operations pages need for their namespaces
+        run: sudo --preserve-env env "PATH=$PATH" .ci/${{ matrix.command }}
 
   verify:
     strategy:

@@ -43,13 +43,14 @@ jobs:
           node-version: '26'
       - uses: mamba-org/setup-micromamba@v2
       - run: ${{ matrix.command }}
-      - if: failure()
+      - if: always() # a green run may have missed bounds too
         uses: actions/upload-artifact@v6
         with:
           name: failures-${{ matrix.name }}
           path: |
             **/target/surefire-reports/*.txt
             **/target/regente-failures/
+            **/target/missed-bounds/
             **/crash-*
             **/timeout-*
             **/oom-*
