@@ -14,6 +14,8 @@ import dev.regente.election.Safety;
 import dev.regente.election.Security;
 import dev.regente.election.net.LoopbackPorts;
 import dev.regente.election.observe.Health;
+import dev.regente.election.platform.StorageException;
+import dev.regente.election.runtime.StoppedNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -106,6 +109,24 @@ class ForceAloneIT {
             start(id, listed);
         }
         running.values().forEach(ForceAloneIT::awaitReady);
+        for (int id : running.keySet()) {
+            await("node " + id + " has stored a vote", () -> hasStoredVote(id));
+        }
+    }
+
+    /** A follower knows the leader before it has stored its vote. Its directory is locked, so this reads a copy. */
+    private boolean hasStoredVote(int id) throws IOException {
+        Path copy = Files.createTempDirectory(directory, "copy");
+        try (Stream<Path> files = Files.list(data(id))) {
+            for (Path file : files.filter(each -> !each.endsWith("lock")).toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+            try (StoppedNode node = new StoppedNode(copy)) {
+                return node.votes().hasTakenPart();
+            }
+        } catch (NoSuchFileException | StorageException _) {
+            return false; // copied during a write
+        }
     }
 
     private static void awaitReady(Election node) {
