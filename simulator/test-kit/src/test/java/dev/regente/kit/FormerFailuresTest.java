@@ -107,8 +107,8 @@ class FormerFailuresTest {
     /** The shrinker tries scenarios with fewer nodes, which the election refuses if they still name the others. */
     @Test
     void failureShrinks() {
-        // On a busy machine, the failures that earlier tests have provoked use up the default time.
-        System.setProperty("regente.shrink", "5m");
+        // On a busy machine, the failures that earlier tests have provoked use up six times the default.
+        System.setProperty("regente.shrink", "20s");
         try {
             CheckedElection withoutRule = new CheckedElection(Set.of(Rule.ABOVE_TERMS_OF_OTHER_LISTS));
             assertThatThrownBy(() -> draw(700013900).check(withoutRule))
