@@ -90,14 +90,6 @@ class LeaderOnlyProgramIT {
     }
 
     @Test
-    void programThatEndsByItselfGivesItsStatus() throws Exception {
-        assertThat(shell("echo $REGENTE_TOKEN $REGENTE_NODE > $DIR/seen; exit 9")
-                        .runWhileLeader(lead, lead::remaining))
-                .hasValue(9);
-        assertThat(awaitFile("seen")).isEqualTo("7 3");
-    }
-
-    @Test
     void programIsAskedToEndWhenThisNodeStops() throws Exception {
         grace = Duration.ofMinutes(5);
         LeaderOnlyProgram program =

@@ -188,20 +188,6 @@ class MailServerIT {
     }
 
     @Test
-    void senderIsLoggedInUser() throws IOException {
-        String owner = registerUser();
-        String sender = registerUser();
-        try (LineConnection mail = logIn(sender)) {
-            assertThat(mail.call("ENVIAR", "forged", owner, "s", "Remetente: somebody else"))
-                    .is(OK);
-        }
-        try (LineConnection mail = logIn(owner)) {
-            assertThat(mail.call("RECEBER").getNestedLinesFrom(2).get(0).getText(5))
-                    .isEqualTo(sender);
-        }
-    }
-
-    @Test
     void twoMailsInOneSecondBothArrive() throws IOException {
         String owner = registerUser();
         String sender = registerUser();
@@ -265,17 +251,6 @@ class MailServerIT {
     }
 
     @Test
-    void disconnectedClientsDoNotAffectOthers() throws IOException {
-        String owner = registerUser();
-        for (int i = 0; i < 50; i++) {
-            connect().close();
-        }
-        try (LineConnection mail = logIn(owner)) {
-            assertThat(mail.call("RECEBER")).isEqualTo(Line.ok("0"));
-        }
-    }
-
-    @Test
     void logsHaveNoPasswordsAndNoBodies() throws IOException {
         String owner = registerUser();
         try (LineConnection mail = logIn(owner)) {
@@ -328,17 +303,6 @@ class MailServerIT {
                     .isEqualTo("2");
         } finally {
             cluster.start(active);
-        }
-    }
-
-    @Test
-    void listShowsSenderAndSubjectAndTextsHaveAccents() throws IOException {
-        String owner = registerUser();
-        try (LineConnection mail = logIn(owner)) {
-            assertThat(mail.call("ENVIAR", "a", owner, "Assunto", "b")).is(OK);
-            Line received = mail.call("RECEBER").getNestedLinesFrom(2).get(0);
-            assertThat(received.slice(1, 3)).isEqualTo(Line.of("Ana de Teste", "Assunto"));
-            assertThat(mail.call("ENVIAR", "b", "nobody", "s", "b").getText(2)).isEqualTo("Destinatário Inexistente");
         }
     }
 

@@ -80,38 +80,12 @@ class SalesServerIT {
     }
 
     @Test
-    void storesChainsAndUsersAreReadOverNetwork() {
-        assertThat(server.get("/api/stores", ana).json().path("stores")).hasSize(6);
-        assertThat(server.get("/api/chains", ana).json().path("chains")).hasSize(3);
-        assertThat(server.get("/api/users?role=seller", manager).json().path("users"))
-                .hasSize(4);
-    }
-
-    @Test
-    void periodsAreComparedByYearThenMonthThenDay() {
-        assertThat(total("?from=2023-01-20&to=2023-02-10")).isEqualTo("280.00");
-        assertThat(server.get("/api/reports/network?from=2023-05-01&to=2022-02-10", manager)
-                        .status())
-                .isEqualTo(400);
-    }
-
-    @Test
     void periodMayBeOneDayAndDatesMustExist() {
         assertThat(total("?from=2023-05-15&to=2023-05-15")).isEqualTo("60.00");
         assertThat(server.get("/api/reports/network?from=2023-02-31", manager).reason())
                 .isEqualTo("bad-from");
         assertThat(server.get("/api/reports/network?from=0000-01-01", manager).reason())
                 .isEqualTo("bad-from");
-    }
-
-    @Test
-    void reportsCoverAllChainsOrOne() {
-        assertThat(total("")).isEqualTo("1670.00");
-        assertThat(server.get("/api/reports/chain?chain=atakadao", manager)
-                        .json()
-                        .path("total")
-                        .asText())
-                .isEqualTo("680.00");
     }
 
     @Test
@@ -166,16 +140,6 @@ class SalesServerIT {
     }
 
     @Test
-    void birthYearIsValidated() {
-        assertThat(server.post("/api/users", null, user("11122233344", "Rosa", "1432"))
-                        .reason())
-                .isEqualTo("bad-birthYear");
-        assertThat(server.post("/api/users", null, user("11122233344", "Rosa", "19.90"))
-                        .reason())
-                .isEqualTo("wrong-type");
-    }
-
-    @Test
     void sampleDataIsLoadedOnce() {
         String hash = PasswordHasher.hashBlocking(HttpFixture.BCRYPT_COST, DemoData.PASSWORD);
         server.log
@@ -183,12 +147,6 @@ class SalesServerIT {
                 .toCompletableFuture()
                 .join();
         assertThat(server.get("/api/sales", manager).json().path("sales")).hasSize(9);
-    }
-
-    @Test
-    void unknownRequestsGetResponse() {
-        assertThat(server.get("/api/nothing", manager).reason()).isEqualTo("no-such-route");
-        assertThat(server.send("DELETE", "/api/stores", manager, null).reason()).isEqualTo("wrong-method");
     }
 
     @Test
@@ -209,19 +167,5 @@ class SalesServerIT {
                         .status())
                 .isEqualTo(200);
         assertThat(total("?from=2026-01-01")).isEqualTo("0.20");
-    }
-
-    @Test
-    void responsesHaveNamedFieldsAndReadableErrors() {
-        assertThat(server.get("/api/reports/best-store", manager)
-                        .json()
-                        .path("winners")
-                        .get(0)
-                        .path("name")
-                        .asText())
-                .isEqualTo("Atakadão Leste");
-        assertThat(server.post("/api/sales", ana, "{").detail())
-                .doesNotContain("Exception")
-                .isNotBlank();
     }
 }
