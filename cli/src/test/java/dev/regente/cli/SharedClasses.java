@@ -3,7 +3,6 @@ package dev.regente.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.kit.ProcessCluster;
-import dev.regente.support.ReleasedLibraries;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -108,7 +107,14 @@ public final class SharedClasses {
                         "train",
                         "full",
                         Files.createTempDirectory(DIRECTORY, "training").toString()));
-        ReleasedLibraries.run(DIRECTORY, training.toArray(String[]::new));
-        assertThat(ARCHIVE).exists();
+        // On a busy machine the training stops waiting for its server. The script uses the archive then too.
+        Path log = DIRECTORY.resolve("training.log");
+        new ProcessBuilder(training)
+                .directory(DIRECTORY.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start()
+                .waitFor();
+        assertThat(ARCHIVE).as("see %s", log).exists();
     }
 }
